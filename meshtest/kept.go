@@ -72,7 +72,19 @@ func (c *check) keptProblem(t rapid.TB, path string, code scenarios.Options) str
 	if err != nil {
 		return "can't be read: " + err.Error()
 	}
-	s = validate.WithOnlyFailure(s)
+	runs, err := validate.AllRuns(s)
+	if err != nil {
+		return "can't be read: " + err.Error()
+	}
+	for _, one := range runs {
+		if problem := c.problemOfRun(t, one, path); problem != "" {
+			return problem
+		}
+	}
+	return ""
+}
+
+func (c *check) problemOfRun(t rapid.TB, s *schema.Scenario, path string) string {
 	tried := c.runFor(t, s)
 	if c.usedT {
 		return "fails: " + tried.why

@@ -39,7 +39,7 @@ func FailureRuns(s *schema.Scenario, seeds schema.SeedRange) ([]FailureRun, erro
 	var runs []FailureRun
 	for _, point := range plan.Points {
 		// A point has lost the lines of its keys, which reports need.
-		one := s.WithFailure(point.failure.Faults...)
+		one := point.failure.In(s)
 		one.Sweep = nil
 		for i := range seeds.Count() {
 			seeded := *one

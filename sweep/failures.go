@@ -82,7 +82,7 @@ func (p Point) withEachFailure(seeds schema.SeedRange) (points []Point, err erro
 	points = make([]Point, 0, len(failures))
 	for _, f := range failures {
 		points = append(points, Point{
-			Values: append(slices.Clip(p.Values), f.Name), scenario: p.scenario.WithFailure(f.Faults...),
+			Values: append(slices.Clip(p.Values), f.Name), scenario: f.In(p.scenario),
 			overrides: p.overrides, failure: f, allowed: p.allowed,
 		})
 	}

@@ -134,5 +134,5 @@ func (c *Search) WhyVacuous(t Trial) string {
 
 // isOneOfMany reports whether other runs have other faults. An entry then needs to act in only one of them.
 func (c *Search) isOneOfMany() bool {
-	return c.inFaultCampaign() || c.Scenario.Origin().EachFailure != nil
+	return c.inFaultCampaign() || c.Scenario.EachFailure != nil || c.Scenario.Origin().EachFailure != nil
 }

@@ -21,6 +21,8 @@ func (e ends) both() []ends { return []ends{e, {e[1], e[0]}} }
 
 func (e ends) pair() ends { return ends{min(e[0], e[1]), max(e[0], e[1])} }
 
+func (e ends) directedName() string { return e[0] + " → " + e[1] }
+
 func compareEnds(a, b ends) int {
 	return cmp.Or(strings.Compare(a[0], b[0]), strings.Compare(a[1], b[1]))
 }

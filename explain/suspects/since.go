@@ -182,6 +182,11 @@ func (l *list) compareMaps(old *schema.Scenario) {
 	if now == nil || was == nil {
 		return
 	}
+	if rows := rowChangesOf(l.scenario, old); rows != nil {
+		l.all[whole].Kind = WholeMap
+		l.compareRows(rows, now, was)
+		return
+	}
 	if !now.applySelections(l.scenario, l.scenario) || !was.applySelections(withLinkDefaults(old, l.scenario), l.scenario) {
 		return
 	}
@@ -227,7 +232,7 @@ func (l *list) compareLink(pair ends, now, was *network) {
 		}
 		for _, direction := range changed {
 			s := l.addLinkValue([]ends{direction}, f, now, was)
-			s.Name = direction[0] + " → " + direction[1]
+			s.Name = direction.directedName()
 		}
 	}
 }

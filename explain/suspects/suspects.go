@@ -6,6 +6,7 @@
 package suspects
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
@@ -36,7 +37,7 @@ type Suspect struct {
 
 	// Now and Reference are values in TOML, or descriptions. "" means that the entry is absent.
 	Now, Reference string
-	Property       string // the key of a link's value; "" for a whole link
+	Property       string // the key of a link's value, the header of a cell, or WholeRow; "" for a whole link
 
 	// Doubt is set if the reference is merely usual, and so not the right value. It says what looks wrong.
 	Doubt string
@@ -46,6 +47,8 @@ type Suspect struct {
 
 	editKeys  func(table map[string]any)
 	editLinks func(*network)
+	rows      *rowChanges // of rowEdits
+	rowEdits  []rowEdit
 }
 
 // Place returns the file and line, or "".
@@ -74,10 +77,16 @@ func Undo(scenario *schema.Scenario, chosen []*Suspect) (*schema.Scenario, error
 	isOfMap := func(s *Suspect) bool { return s.editLinks != nil }
 	restoresMap := slices.ContainsFunc(chosen, func(s *Suspect) bool { return s.Kind == WholeMap })
 	undone, err := load.With(scenario, schema.WithEdit(func(table map[string]any) {
+		var rows *rowChanges
+		var edits []rowEdit
 		for _, s := range chosen {
 			if s.editKeys != nil {
 				s.editKeys(table)
 			}
+			rows, edits = cmp.Or(s.rows, rows), append(edits, s.rowEdits...)
+		}
+		if rows != nil && !restoresMap {
+			rows.undo(table, edits)
 		}
 		settle(table)
 	}))

@@ -1,6 +1,7 @@
 package campaign
 
 import (
+	"bytes"
 	"fmt"
 	"maps"
 	"slices"
@@ -11,6 +12,7 @@ import (
 	"meshsim/scenarios/load"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
+	"meshsim/scenarios/validate"
 	"meshsim/trace"
 )
 
@@ -42,10 +44,38 @@ func RegressionTest(s *schema.Scenario, folder, name string) (test *schema.Scena
 	if requiresCustomCode(s) && !requiresCustomCode(draft) {
 		draft.Record = &schema.Record{Engine: scenarios.Engine, Code: s.Record.Code, Failure: s.Record.Failure, Identity: s.Record.Identity}
 	}
-	text = draft.TOML()
+	text = withSelection(draft, s.Record.EachFailure).TOML()
 	test, err = load.Bytes(text, "<the test to write>", schema.WithExecOf(draft), schema.WithReloaded())
 	return test, text, err
 }
+
+// withSelection replaces the faults of a failure of [each_failure] by the table that selects it, so that the test
+// follows its own map. The faults stay if that table doesn't give them, as when the user has edited them.
+func withSelection(s *schema.Scenario, table string) *schema.Scenario {
+	first := slices.IndexFunc(s.Faults, schema.Fault.IsOfFailure)
+	if table == "" || first < 0 {
+		return s
+	}
+	bare := *s
+	bare.Faults = s.Faults[:first]
+	selected, err := load.With(&bare, schema.WithSet("each_failure="+table))
+	if err != nil {
+		return s
+	}
+	runs, _ := validate.AllRuns(selected) // none if it is invalid
+	hasSameFaults := func(run *schema.Scenario) bool {
+		return bytes.Equal(faultsAsText(run.WithDefaults().Faults[first:]), faultsAsText(s.Faults[first:]))
+	}
+	if !slices.ContainsFunc(runs, hasSameFaults) {
+		return s
+	}
+	whole := *s
+	whole.Origin().EachFailure = selected.EachFailure
+	written, _ := whole.WithoutFailure()
+	return written
+}
+
+func faultsAsText(faults []schema.Fault) []byte { return (&schema.Scenario{Faults: faults}).TOML() }
 
 // maxPlainBytes bounds the text files in a test. Nobody edits more, and it must stay far below schema.MaxScenarioBytes.
 const maxPlainBytes = 1 << 20

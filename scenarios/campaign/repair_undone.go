@@ -51,6 +51,10 @@ func undoPhrase(s *suspects.Suspect, isSince bool) string {
 		return "with the earlier content of " + s.Name
 	case s.Property == "node":
 		return fmt.Sprintf("if link %s names %s instead of %s", s.Name, reference, s.Now)
+	case s.Property == suspects.WholeRow && s.Reference == "":
+		return "without the new row of link " + s.Name
+	case s.Property == suspects.WholeRow:
+		return "if the row of link " + s.Name + " is restored"
 	case s.Property != "":
 		return ""
 	case s.Kind == suspects.Link && s.Reference == "":

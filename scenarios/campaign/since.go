@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"reflect"
 	"slices"
 	"strings"
 
@@ -13,7 +12,6 @@ import (
 	"meshsim/scenarios/hosting/cmdspec"
 	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
-	"meshsim/scenarios/topology"
 	"meshsim/scenarios/validate"
 	"meshsim/verdict/failure"
 )
@@ -57,17 +55,22 @@ func (p Repairer) undoSince(old *Earlier, s *schema.Scenario, id failure.Identit
 	if hasOtherPrograms { // like those of a failure file, they need the user's consent
 		reference.Origin().Exec.Recorded = true
 	}
-	earlierRun := withSameFailure(reference, ran)
+	earlierRuns, err := withSameFailure(reference, ran)
+	if err != nil {
+		return nil, errors.New("it lacks the link or node that fails")
+	}
+	earlierRun := earlierRuns[0]
 	if !hasTable { // the user wrote any failure as a fault
 		reference = earlierRun
-	}
-	if _, err := run.Validate(earlierRun); err != nil && old.Scenario.EachFailure != nil {
-		return nil, errors.New("it lacks the link or node that fails")
 	}
 	if !reference.Origin().MayExec() { // an undoing may start any program that the copy names, even if the copy doesn't
 		s.Origin().Exec = reference.Origin().Exec
 	}
-	switch err := cmp.Or(runnable(withSameFailure(s, ran)), runnable(earlierRun)); {
+	presentRuns, err := withSameFailure(s, ran)
+	if err != nil {
+		return nil, err
+	}
+	switch err := cmp.Or(runnable(presentRuns[0]), runnable(earlierRun)); {
 	case hasOtherPrograms && errors.Is(err, assemble.ErrExec):
 		return nil, errors.New("it names a program that the scenario doesn't; to start that, add --allow-exec")
 	case err != nil:
@@ -78,7 +81,15 @@ func (p Repairer) undoSince(old *Earlier, s *schema.Scenario, id failure.Identit
 	}
 	t := &target{expectation: id, stop: p.Options.Stop, options: p.Options}
 	t.maxEvents = 10*original.Events + repairEvents // the copy may be far larger than a run that fails
-	outcome := func(undone *schema.Scenario) fixes.Outcome { return t.outcome(withSameFailure(undone, ran)) }
+	outcome := func(undone *schema.Scenario) (o fixes.Outcome) {
+		runs, _ := withSameFailure(undone, ran) // none if the failure is gone
+		for _, one := range runs {
+			if o = t.outcome(one); !o.IsComplete || len(o.NotPassed) > 0 {
+				break
+			}
+		}
+		return o
+	}
 	search := p.search(s, id, original, outcome)
 	found, isLuck, err := search.UndoSince(reference)
 	if err != nil {
@@ -113,40 +124,20 @@ func namedPrograms(s *schema.Scenario) (programs []string) {
 	return programs
 }
 
-// withSameFailure returns the run of s that matches another run. If s stands for several, that is the one
-// with the same failure.
-func withSameFailure(s, ran *schema.Scenario) *schema.Scenario {
-	s = validate.WithOnlyFailure(s)
-	if s.EachFailure == nil {
-		return s
+// withSameFailure returns the runs of s that match another run. If s stands for several, those are the ones that the
+// other's selection gives on the map of s. It returns an error if that map lacks the selection.
+func withSameFailure(s, ran *schema.Scenario) ([]*schema.Scenario, error) {
+	selection := ran.Origin().Selection
+	if s = validate.WithOnlyFailure(s); s.EachFailure == nil {
+		return []*schema.Scenario{s}, nil
 	}
-	if failure := sameFailure(s, ran); failure != nil {
-		return s.WithFailure(failure...)
+	if selection == nil { // the failure is written as faults, if there is one
+		one := s.WithFailure(slices.DeleteFunc(slices.Clone(ran.Faults), func(f schema.Fault) bool { return !f.IsOfFailure() })...)
+		_, err := run.Validate(one)
+		return []*schema.Scenario{one}, err
 	}
-	plain := *s
-	plain.EachFailure = nil
-	return &plain
-}
-
-// sameFailure returns the faults that the failure of a run has in s. Those of a parallel link hold the values
-// of its backup, which may be what has changed. If s lacks the failure, they are those of the run.
-func sameFailure(s, ran *schema.Scenario) []schema.Fault {
-	faults := slices.DeleteFunc(slices.Clone(ran.Faults), func(f schema.Fault) bool { return !f.IsOfFailure() })
-	written, _ := ran.WithoutFailure()
-	if written.EachFailure == nil {
-		return faults
-	}
-	known, _ := topology.FailuresOf(written) // it has run
-	isSame := func(a, b schema.Fault) bool {
-		return a.At == b.At && a.Parallel == b.Parallel && reflect.DeepEqual(a.Kind, b.Kind)
-	}
-	i := slices.IndexFunc(known, func(f topology.Failure) bool { return slices.EqualFunc(f.Faults, faults, isSame) })
-	if i < 0 {
-		return faults
-	}
-	own, _ := topology.FailuresOf(s) // the caller reports an invalid scenario
-	if k := slices.IndexFunc(own, func(f topology.Failure) bool { return f.Name == known[i].Name }); k >= 0 {
-		return own[k].Faults
-	}
-	return faults
+	narrowed, table := *s, *s.EachFailure
+	table.Links, table.Nodes, table.Groups, table.AtOnce = selection.Links, selection.Nodes, selection.Groups, selection.AtOnce
+	narrowed.EachFailure = &table
+	return validate.AllRuns(&narrowed)
 }

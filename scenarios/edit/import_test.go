@@ -43,7 +43,7 @@ edge [ source 2 target 2 ] ]`)
 # Use this as a starting point: edit the traffic and expectations, and add faults.
 # Note: no latency for 2 link directions; computed from coordinates, as with geo in [link]
 # Note: no latency for 2 link directions; assuming 1ms
-# Note: line 6: edge[1]: n1 and n0 are also linked on line 5; using the link on line 5; identical entries, as on line 6, count as one link (if they are parallel links, tell them apart by any column)
+# Note: line 6: edge[1]: n1 and n0 are also linked on line 5; identical entries count as one link (if they are two, give them different names in a column link_id)
 # Note: line 9: edge[4]: n2 is linked to itself; link ignored
 version = 5
 name = "square"

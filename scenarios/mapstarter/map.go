@@ -98,7 +98,7 @@ func (m *Map) Load(read *schema.Scenario, out string) (*schema.Scenario, error) 
 		m.Notes = append(m.Notes, note)
 	}
 	if len(onNumbers) > 0 {
-		const note = "warnings about columns of numbers stay on, and fail --deny-warnings; give each column a known header " +
+		const note = "warnings about the map's numbers stay on, and fail --deny-warnings; give each parallel link a name, and each column a known header " +
 			"with a unit, such as latency_ms, or comment to ignore it; or add the warning's name to allow_warnings"
 		m.Notes = append(m.Notes, note)
 	}

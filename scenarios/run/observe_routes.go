@@ -113,6 +113,9 @@ func (r *execution) evaluate(step func(clock.Time), t clock.Time) {
 
 // summarizeRoutes follows routes only where each message has one, and the nodes can still be asked.
 func (r *execution) summarizeRoutes() world.RouteSummary {
+	if r.repair != nil && r.repair.summary != nil {
+		return *r.repair.summary
+	}
 	hasEnded := r.Programs != nil && r.userCode.ChangesRoutes || assemble.HasHosts(r.Scenario)
 	return r.observer.routes().Summary(!hasEnded && effective.Strategy(r.Scenario).SinglePath)
 }

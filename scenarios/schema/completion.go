@@ -16,6 +16,9 @@ type Completion struct {
 	// FlowDefaults lists the keys of traffic entries, such as traffic[0].stop, that a row of their table lacks and takes.
 	FlowDefaults map[string]bool
 
+	// FlowRows has the rows that have become traffic entries, by the names of those.
+	FlowRows map[string]FlowRow
+
 	before, after *Scenario // nil if the files have added nothing
 }
 
@@ -101,4 +104,10 @@ func setKeyOfKind(table reflect.Value, key string, raw any) (problem string) {
 	problem = SetKey(kind.Interface(), key, raw)
 	field.Set(kind.Elem())
 	return problem
+}
+
+// FlowRow is the place of a row in a table of flows.
+type FlowRow struct {
+	File string
+	Line int
 }

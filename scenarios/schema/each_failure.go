@@ -3,7 +3,9 @@ package schema
 import (
 	"errors"
 	"fmt"
+	"reflect"
 	"slices"
+	"strings"
 
 	"meshsim/verdict/outage"
 )
@@ -13,16 +15,17 @@ const FailureFault = outage.FailureFault
 
 // EachFailure is the table [each_failure]. A scenario with it stands for several runs, each with one more failure.
 type EachFailure struct {
-	At        Duration       `toml:"at" required:"true" min:"0s" max:"8760h" doc:"time at which the links and nodes fail, silently and permanently. Expectations refer to it as the fault \"failure\"; its further faults are \"failure+1\" and so on: those of other members of a set, and those that give a link the values of the parallel one that takes over"`
-	Links     LinkChoice     `toml:"links" zero:"kept" needs:"-" doc:"the links that fail one by one, each in both directions; \"a-b#2\" is the second of several parallel links, and [] means none. Default: all, or none if nodes is set without all_but"`
+	At        Duration       `toml:"at" required:"true" min:"0s" max:"8760h" doc:"time at which the links and nodes fail, silently. Expectations refer to it as the fault \"failure\"; its further faults are \"failure+1\" and so on: those of other members of a set, and those that give a link the values of the parallel one that takes over"`
+	Until     Duration       `toml:"until" min:"1ns" max:"8760h" needs:"-" doc:"time at which each failure is repaired; default: never. A limit after the fault \"failure\" must then hold after both the failure and the repair"`
+	Links     LinkSet        `toml:"links" zero:"kept" needs:"-" doc:"the links that fail one by one, each in both directions; \"a-b#2\" is the second of several parallel links, and [] means none. Default: all, or none if nodes is set without all_but"`
 	Nodes     NodeList       `toml:"nodes" zero:"kept" needs:"-" doc:"the nodes that crash one by one; [] means none. Default: all, or none if links is set without all_but"`
-	Groups    []FailureGroup `toml:"groups" needs:"-" doc:"further failures of several links and nodes together. A column of the topology file adds one for each of its values, except empty cells, and a list of members adds one"`
+	Groups    []FailureGroup `toml:"groups" needs:"-" doc:"further failures of several links and nodes together. A column of the topology file adds one for each value that its cells list, and a list of members adds one"`
 	AtOnce    int64          `toml:"at_once" default:"1" min:"1" max:"2" needs:"-" doc:"2 also tests every pair of the selected links, nodes and groups, up to 50,000 pairs"`
 	MayCutOff []string       `toml:"may_cut_off" text:"nodes" needs:"path_checks" doc:"nodes that may lose their path, by id and not by role. While no other node is cut off, outages, reachability and traffic.worst_pair_ratio omit their pairs that have no path. Failure files record each as cut_off:node:NAME in allow_warnings"`
 }
 
 // Selection returns the links and nodes that fail one by one. An omitted key means all, unless the other key says what to test.
-func (t *EachFailure) Selection() (links LinkChoice, nodes NodeList) {
+func (t *EachFailure) Selection() (links LinkSet, nodes NodeList) {
 	links, nodes = t.Links, t.Nodes
 	if t.Links == nil && onlyOmits(t.Nodes) {
 		links = AllBut()
@@ -31,6 +34,17 @@ func (t *EachFailure) Selection() (links LinkChoice, nodes NodeList) {
 		nodes = NodeList{Everyone}
 	}
 	return links, nodes
+}
+
+// Inline returns the table as an inline table of TOML.
+func (t *EachFailure) Inline() string {
+	var keys []string
+	for _, f := range Schemas[reflect.TypeFor[EachFailure]()].Fields {
+		if v := reflect.ValueOf(t).Elem().Field(f.Index); !v.IsZero() {
+			keys = append(keys, f.Key+" = "+FormatValue(v))
+		}
+	}
+	return "{ " + strings.Join(keys, ", ") + " }"
 }
 
 // onlyOmits reports whether a key is omitted, or names exceptions. The "*" of links is AllBut without any.
@@ -93,33 +107,6 @@ func formatFailureGroup(g FailureGroup) string {
 	}
 	return members
 }
-
-// LinkChoice is a list of links as in a LinkSet, or the result of AllBut. In TOML it may also be "*" or { all_but = [links] }.
-type LinkChoice []string
-
-func parseLinkChoice(raw any) (LinkChoice, error) {
-	if raw == Everyone {
-		return AllBut(), nil
-	}
-	if list, isList := raw.([]any); isList && len(list) == 0 {
-		return LinkChoice{}, nil
-	}
-	table, isTable := raw.(map[string]any)
-	if !isTable || table["where"] != nil {
-		links, err := parseLinkSet(raw)
-		return LinkChoice(links), err
-	}
-	if len(table) != 1 || table["all_but"] == nil {
-		return nil, errors.New("is a table with keys other than all_but")
-	}
-	links, err := parseLinkSet(table["all_but"])
-	if err == nil && IsDrawn(links...) {
-		err = errors.New("can't omit random links")
-	}
-	return AllBut(links...), err
-}
-
-func formatLinkChoice(links LinkChoice) string { return formatIDs(links) }
 
 // WithFailure returns one of the runs of a scenario with [each_failure], which has the given faults too, under names of its own.
 // The nodes of may_cut_off go into allow_warnings, so that traces and failure files keep them. The copy shares all else with s.
@@ -196,5 +183,6 @@ func (s *Scenario) WithoutFailure() (written *Scenario, failure []Fault) {
 	written.AllowWarnings = slices.DeleteFunc(slices.Clone(s.AllowWarnings), isAdded)
 	written.EachFailure = table
 	written.origin.EachFailure = nil
+	written.origin.Selection = nil
 	return written, failure
 }

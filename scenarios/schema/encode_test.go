@@ -136,12 +136,10 @@ func drawValue(t *rapid.T, f *Field, v reflect.Value) {
 		drawn = rapid.SampledFrom([]NodeSet{{}, {Random: 3}, {IDs: []string{"a"}}, {IDs: []string{"a", "*"}}}).Draw(t, f.Key)
 	case Target:
 		drawn = rapid.SampledFrom([]Target{{}, {How: ToEach}, {How: ToAll}, {ToNodes, []string{"a"}}, {ToNodes, []string{"a", "b"}}}).Draw(t, f.Key)
-	case LinkChoice:
-		drawn = rapid.SampledFrom([]LinkChoice{{"a->b"}, AllBut(), AllBut("c<->d")}).Draw(t, f.Key)
 	case []FailureGroup:
 		drawn = rapid.SampledFrom([][]FailureGroup{nil, {{Column: "Duct"}, {Members: []string{"a", "b<->c"}}}}).Draw(t, f.Key)
 	case LinkSet:
-		drawn = rapid.SampledFrom([]LinkSet{{"a->b"}, {"a-b", "c<->d"}, {Drawn(2)}, {"{ where = {} }"}, {"a-b", `{ where = { "A b" = "c" } }`}}).Draw(t, f.Key)
+		drawn = rapid.SampledFrom([]LinkSet{{"a->b"}, {"a-b", "c<->d"}, {Drawn(2)}, AllBut(), AllBut("c<->d"), {"{ where = {} }"}, {"a-b", `{ where = { "A b" = "c" } }`}}).Draw(t, f.Key)
 	case Selection:
 		drawn = rapid.SampledFrom([]Selection{nil, {}, {"Medium": "lte", "Circuit ID": "\"1\""}}).Draw(t, f.Key)
 	case []string:

@@ -198,4 +198,5 @@ type PPM int64
 // both. A single Drawn entry means that many random pairs of nodes, each with all links
 // between the two. In TOML, the pair ["a", "b"] is the same as "a<->b", and { random = N
 // } is Drawn. The entry `{ where = { Medium = "lte" } }` stands for the links of a Selection.
+// In [each_failure], the list may also be empty, or the result of AllBut.
 type LinkSet []string

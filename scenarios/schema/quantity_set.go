@@ -145,11 +145,24 @@ func formatLinkSet(s LinkSet) string {
 	if IsDrawn(s...) {
 		return s[0]
 	}
+	if _, isInverted := Excepted(s); isInverted {
+		return formatIDs(s)
+	}
 	return formatEntries(s)
 }
 
 func parseLinkSet(raw any) (LinkSet, error) {
 	table, isTable := raw.(map[string]any)
+	if raw == Everyone {
+		return AllBut(), nil
+	}
+	if len(table) == 1 && table["all_but"] != nil {
+		links, err := parseLinkSet(table["all_but"])
+		if _, isNested := Excepted(links); isNested || IsDrawn(links...) {
+			err = errors.New("can omit only named or selected links")
+		}
+		return AllBut(links...), err
+	}
 	if table["where"] != nil {
 		entry, err := parseWhere(table)
 		return LinkSet{entry}, err
@@ -164,9 +177,6 @@ func parseLinkSet(raw any) (LinkSet, error) {
 	}
 	if !ok {
 		return nil, errors.New("is " + typeName(raw))
-	}
-	if len(list) == 0 {
-		return nil, errors.New("is empty")
 	}
 	set := make(LinkSet, len(list))
 	for i, entry := range list {

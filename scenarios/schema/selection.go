@@ -55,8 +55,11 @@ func parseWhere(table map[string]any) (entry string, err error) {
 	if err != nil {
 		return "", advisef("where %v; allowed: %s", err, wantSelection)
 	}
-	return wherePrefix + s.String() + " }", nil
+	return s.Entry(), nil
 }
+
+// Entry returns the selection as an entry of a LinkSet.
+func (s Selection) Entry() string { return wherePrefix + s.String() + " }" }
 
 // SelectionIn returns the selection that an entry of a LinkSet stands for, or nil if it is anything else.
 func SelectionIn(entry string) Selection {
@@ -77,7 +80,7 @@ func formatEntries(links []string) string {
 			entries[i] = Quote(entry)
 			continue
 		}
-		entries[i] = wherePrefix + s.String() + " }"
+		entries[i] = s.Entry()
 		if len(links) == 1 {
 			return entries[i]
 		}

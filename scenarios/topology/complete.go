@@ -28,7 +28,7 @@ func Completed(s *schema.Scenario) *schema.Scenario {
 // and [[traffic]]. So all later steps find them where they find the user's own entries, which take precedence.
 func Complete(s *schema.Scenario) {
 	s.Complete(func(done *schema.Completion) bool {
-		c := &completer{Report: s.NewReport(), s: s, flowDefaults: map[string]bool{}}
+		c := &completer{Report: s.NewReport(), s: s, flowDefaults: map[string]bool{}, flowRows: map[string]schema.FlowRow{}}
 		network := c.readNetwork()
 		c.addNodes(network)
 		c.addWires(network)
@@ -37,7 +37,7 @@ func Complete(s *schema.Scenario) {
 		c.expandFlows()
 		c.pinTimeZero(periods)
 		done.Problems, done.Used = c.Problems, slices.Sorted(maps.Keys(c.Used))
-		done.FlowDefaults = c.flowDefaults
+		done.FlowDefaults, done.FlowRows = c.flowDefaults, c.flowRows
 		return c.changed
 	})
 }
@@ -61,7 +61,8 @@ type completer struct {
 	changed bool
 	nodes   map[string]int // indexes in s.Nodes; nil until first needed
 
-	flowDefaults map[string]bool // see schema.Completion
+	flowDefaults map[string]bool           // see schema.Completion
+	flowRows     map[string]schema.FlowRow // likewise
 }
 
 func (c *completer) quietBuilder() *Builder { return NewBuilder(c.s.NewReport(), c.s) }

@@ -32,6 +32,10 @@ type Failure struct {
 
 	table   *schema.EachFailure // that has selected it
 	members []string            // the names of its nodes and links
+
+	// These select it on any version of the map.
+	pairs, nodes []string
+	groups       []schema.FailureGroup
 }
 
 // FailuresOf returns the failures of all runs of a valid scenario with [each_failure]. Pairs come last.
@@ -50,6 +54,9 @@ func FailuresOf(s *schema.Scenario) ([]Failure, error) {
 		for _, b := range selected[i+1:] {
 			pair := m.newFailure(table, PairFailure, a.Name+" + "+b.Name, slices.Concat(a.Links, b.Links), slices.Concat(a.Nodes, b.Nodes))
 			pair.Pair = [2]string{a.Name, b.Name}
+			pair.pairs = slices.Compact(slices.Concat(a.pairs, b.pairs))
+			pair.nodes = slices.Concat(a.nodes, b.nodes)
+			pair.groups = slices.Concat(a.groups, b.groups)
 			all = append(all, pair)
 		}
 	}
@@ -65,11 +72,15 @@ func (m *Mesh) SelectedFailures(table *schema.EachFailure) []Failure {
 	all := slices.Grow([]Failure(nil), len(links)+len(nodes))
 	for _, link := range links {
 		if !m.isSybilPair(link.LinkPair) {
-			all = append(all, m.newFailure(table, LinkFailure, "", []SingleLink{link}, nil))
+			failure := m.newFailure(table, LinkFailure, "", []SingleLink{link}, nil)
+			failure.pairs = []string{m.PairName(link.LinkPair)}
+			all = append(all, failure)
 		}
 	}
 	for _, node := range slices.DeleteFunc(nodes, m.isFurtherID) {
-		all = append(all, m.newFailure(table, NodeFailure, m.NameOf(node), nil, []sim.NodeID{node}))
+		failure := m.newFailure(table, NodeFailure, m.NameOf(node), nil, []sim.NodeID{node})
+		failure.nodes = []string{failure.Name}
+		all = append(all, failure)
 	}
 	for _, group := range m.CheckFailureGroups(&schema.Report{Src: &schema.Origin{}}, table) {
 		if !slices.ContainsFunc(all, func(f Failure) bool { return f.Name == group.Name }) {
@@ -88,7 +99,7 @@ func (m *Mesh) OmittedFailures(table *schema.EachFailure) []Failure {
 	return slices.DeleteFunc(m.SelectedFailures(&schema.EachFailure{}), func(f Failure) bool { return isSelected[f.Name] })
 }
 
-func (m *Mesh) chosenLinks(choice schema.LinkChoice) []SingleLink {
+func (m *Mesh) chosenLinks(choice schema.LinkSet) []SingleLink {
 	names, isInverted := schema.Excepted(choice)
 	if !isInverted {
 		names = choice
@@ -118,8 +129,13 @@ func (m *Mesh) newFailure(table *schema.EachFailure, kind FailureKind, name stri
 			f.Faults = append(f.Faults, m.faultsOfPair(link.LinkPair, f.Links, table.At)...)
 		}
 	}
-	if f.Faults == nil && len(f.Links) > 0 { // nothing changes, but expectations need a fault to refer to
-		f.Faults = []schema.Fault{{At: table.At, Kind: schema.NoChange(m.PairName(f.Links[0].LinkPair)), Parallel: schema.SpareLink}}
+	// Expectations need a fault to refer to, and one that lasts until the repair, even if nothing changes.
+	outlastsTakeover := func(fault schema.Fault) bool { return fault.Parallel != schema.FailedLink }
+	if len(f.Links) > 0 && (f.Faults == nil || table.Until != 0 && !slices.ContainsFunc(f.Faults, outlastsTakeover)) {
+		f.Faults = append(f.Faults, schema.Fault{At: table.At, Kind: schema.NoChange(m.PairName(f.Links[0].LinkPair)), Parallel: schema.SpareLink})
+	}
+	for i := range f.Faults {
+		f.Faults[i].Until, f.Faults[i].Repaired = table.Until, table.Until != 0
 	}
 	f.Name = cmp.Or(name, strings.Join(members, "+"))
 	f.table = table
@@ -153,7 +169,24 @@ func (f Failure) Override() string {
 	if len(table.MayCutOff) > 0 {
 		selection += ",may_cut_off=" + compactList(table.MayCutOff)
 	}
+	if table.Until != 0 {
+		selection = "until=" + schema.Quote(schema.FormatDuration(table.Until)) + "," + selection
+	}
 	return "each_failure={at=" + schema.Quote(schema.FormatDuration(table.At)) + "," + selection + "}"
+}
+
+// In returns the run of s that has this failure, and remembers how to select it again.
+func (f Failure) In(s *schema.Scenario) *schema.Scenario {
+	selection := *f.table
+	selection.Links = append(schema.LinkSet{}, f.pairs...)
+	selection.Nodes = append(schema.NodeList{}, f.nodes...)
+	selection.Groups = f.groups
+	if f.Kind != PairFailure {
+		selection.AtOnce = 1
+	}
+	one := s.WithFailure(f.Faults...)
+	one.Origin().Selection = &selection
+	return one
 }
 
 func compactList(names []string) string {

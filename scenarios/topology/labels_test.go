@@ -30,7 +30,7 @@ func TestTextColumnsAreLabels(t *testing.T) {
 		"quantities set aside":     {header: "VLAN", first: "10", assume: "'VLAN=comment'", label: "10"},
 		"a number beside text":     {header: "Medium", first: "4G", second: "fibre", label: "4G", isWarned: true},
 		"words of a status":        {header: "Condition", first: "up", second: "down", isWarned: true},
-		"the header of a status":   {header: "Link State", first: "planned", isWarned: true},
+		"the header of a status":   {header: "Link State", first: "running", isWarned: true},
 		"flags":                    {header: "Used", first: "Y", second: "N", isWarned: true},
 		"a status among words":     {header: "Link status (Jan)", first: "green", second: "red", isWarned: true},
 		"the header of a stage":    {header: "Lifecycle", first: "production", second: "retired", isWarned: true},
@@ -57,8 +57,8 @@ func TestTextColumnsAreLabels(t *testing.T) {
 
 func TestLabelsFollowTheRowsThatGiveADirection(t *testing.T) {
 	t.Parallel()
-	const table = "source,target,latency_ms,Duct\na,b,9,slow\na,b,1,fast\nb,c,1,out\nc,b,2,in\nc,d,1,-\n"
-	for duct, want := range map[string]string{"fast": "a<->b", "slow": "a<->b", "out": "b->c", "in": "c->b"} {
+	const table = "source,target,latency_ms,Duct\na,b,9,both\nb,a,1,both\nb,c,1,out\nc,b,2,in\nc,d,1,-\n"
+	for duct, want := range map[string]string{"both": "a<->b", "out": "b->c", "in": "c->b"} {
 		scenario := tableScenario + "fault = [{ kind = 'hold', at = '0s', links = { where = { Duct = '" + duct + "' } } }]"
 		listed, err := edit.Explicit(scenariotest.MustParse(t, scenario, "l.csv", table))
 		require.NoError(t, err)
@@ -80,8 +80,8 @@ func TestGroupsIgnoreHowAValueWasTyped(t *testing.T) {
 	}
 	assert.Equal(t, map[string]int{"Duct=North 1": 3, "Duct=east": 1, "a+c<->d": 1}, sizes)
 
-	_, err = scenariotest.Parse(scenario, "l.csv", table+"a,c,1,east; west\n")
-	assert.ErrorContains(t, err, `"east; west", which may list several groups`)
+	_, err = scenariotest.Parse(scenario, "l.csv", table+"a,c,1,east & west\n")
+	assert.ErrorContains(t, err, `"east & west", which may list several groups`)
 }
 
 func TestSelectionsMayOverlap(t *testing.T) {

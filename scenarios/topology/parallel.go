@@ -1,15 +1,17 @@
 package topology
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"strings"
 
 	"meshsim/netmodel/netfile"
 	"meshsim/scenarios/schema"
+	"meshsim/sim"
 )
 
-// This file keeps the parallel links of a topology's file. A mesh has only the best entry of each direction. The others
+// This file keeps the parallel links of a topology's file. A mesh has only the best of each direction. The others
 // are its spares, which matter only to the analysis of failures.
 
 // parallelLink is one direction of one of several links between two nodes.
@@ -22,10 +24,9 @@ type parallelLink struct {
 // parallelDraft is a parallelLink while the mesh is built.
 type parallelDraft struct {
 	Draft
-	row *netfile.ParallelLink
+	row     *netfile.ParallelLink
+	isSpare bool // otherwise Builder.Links has its values
 }
-
-func (d *parallelDraft) isSpare() bool { return d.row.Rank > 0 }
 
 // completeParallel applies the entries of [[links]] that name the ends of parallel links. Radio links between
 // the same nodes share their transceivers, so they stay one link.
@@ -40,7 +41,7 @@ func (g *Builder) completeParallel() {
 	written := newLinkEntries(new(*g.Scenario.AsWritten()), g.network)
 	hasSettings := map[[2]int]bool{} // then Complete has added those of the row in use to the user's entry
 	for _, d := range g.parallel {
-		if !d.isSpare() && d.row.Own != nil {
+		if !d.isSpare && d.row.Own != nil {
 			hasSettings[d.Ends] = len(d.row.Own.Settings) > 0
 		}
 	}
@@ -68,20 +69,58 @@ func (g *Builder) allDrafts(yield func(*Draft) bool) {
 		}
 	}
 	for i := range g.parallel {
-		if d := &g.parallel[i]; d.isSpare() && !yield(&d.Draft) {
+		if d := &g.parallel[i]; d.isSpare && !yield(&d.Draft) {
 			return
 		}
 	}
 }
 
-// parallelLinks returns the entries of each direction, the best first.
+// rankParallel sorts the links of each direction by their final values, and puts the best into Builder.Links.
+func (g *Builder) rankParallel() {
+	for i := range g.parallel {
+		if d := &g.parallel[i]; !d.isSpare {
+			inLinks, _ := g.Find(d.Ends)
+			d.Draft = g.Links[inLinks]
+		}
+	}
+	slices.SortFunc(g.parallel, func(a, b parallelDraft) int {
+		return cmp.Or(slices.Compare(a.Ends[:], b.Ends[:]), slices.Compare(g.costsOf(&a), g.costsOf(&b)))
+	})
+	for i := range g.parallel {
+		d := &g.parallel[i]
+		if d.isSpare = i > 0 && g.parallel[i-1].Ends == d.Ends; !d.isSpare {
+			inLinks, _ := g.Find(d.Ends)
+			g.Links[inLinks] = d.Draft
+		}
+	}
+}
+
+// costsOf ranks a link by whether it delivers anything, by latency, by loss, and then by its place in the file.
+// An empty cell is a missing measurement, so it never beats a value, unless the scenario fills it.
+func (g *Builder) costsOf(d *parallelDraft) []int64 {
+	cost := func(isBad bool) int64 {
+		if isBad {
+			return 1
+		}
+		return 0
+	}
+	lacks := func(v netfile.Values, isSet bool) int64 { return cost(d.row.Missing&v != 0 && !isSet) }
+	return []int64{
+		cost(d.Spec.Loss == sim.One),
+		lacks(netfile.HasLatency, d.Timed && !d.given.geo), int64(g.Mean(*d.Spec)),
+		lacks(netfile.HasLoss, d.Spec.Loss != g.Standard.Loss), int64(d.Spec.Loss),
+		lacks(netfile.HasBandwidth, d.Spec.Bandwidth != g.Standard.Bandwidth),
+		int64(d.row.Line), int64(d.row.Entry), int64(d.row.Number),
+	}
+}
+
+// parallelLinks returns the links of each direction, the best first.
 func (g *Builder) parallelLinks(m *Mesh) map[Ends][]parallelLink {
-	slices.SortStableFunc(g.parallel, func(a, b parallelDraft) int { return a.row.Rank - b.row.Rank })
 	links := map[Ends][]parallelLink{}
 	for _, d := range g.parallel {
 		e := Ends{m.byID[g.IDs[d.Ends[0]]], m.byID[g.IDs[d.Ends[1]]]}
 		l := parallelLink{number: d.row.Number, values: *d.Spec, labels: valueOr(d.labels, nil)}
-		if !d.isSpare() {
+		if !d.isSpare {
 			l.values = m.Link(e.From, e.To).Link
 		}
 		links[e] = append(links[e], l)
@@ -201,6 +240,10 @@ func (m *Mesh) isSybilPair(p LinkPair) bool { return m.Sybil(m.Link(p.From, p.To
 
 // CheckSingleLinks is CheckLinks for each_failure.links.
 func (m *Mesh) CheckSingleLinks(r *schema.Report, path string, set schema.LinkSet) {
+	if schema.IsDrawn(set...) {
+		r.Add(path, set, "can't be random; omit it to test all links")
+		return
+	}
 	m.checkLinks(r, path, set, func(text string) ([]Ends, string) {
 		ends, _ := m.ResolveLink(text) // none for a numbered link, so that several of one pair don't count as a repetition
 		_, problem := m.resolveSingleLinks(text)

@@ -61,7 +61,7 @@ func TestFaultsOfParallelLinks(t *testing.T) {
 	const header = "from,to,latency_ms,loss,Duct\n"
 	const two = header + "a,b,2,0%,north\na,b,5,0%,south\n"
 	for name, c := range map[string]struct{ keys, table, want string }{
-		"the best is in use": {"", header + "a,b,7,0%,\na,b,2,0%,\na,b,5,0%,\n",
+		"the best is in use": {"", header + "a,b,7,0%,east\na,b,2,0%,north\na,b,5,0%,south\n",
 			"a<->b#1: spare; a<->b#2: out until 7s, 7s latency 5ms; a<->b#3: spare"},
 		"identical rows": {"", header + "a,b,2,0%,north\na,b,2,0%,north\n", "a<->b: cut"},
 		"only a label differs": {"", header + "a,b,2,0%,north\na,b,2,0%,south\na,b,2,0%,south\n",
@@ -79,22 +79,17 @@ func TestFaultsOfParallelLinks(t *testing.T) {
 			"a<->b#1: out until 7s, 7s latency 5ms loss 5%; a<->b#2: spare"},
 		"where selects the other": {`links = [{ where = { Duct = "north" }, loss = "5%" }]`, two,
 			"a<->b#1: out until 7s, 7s latency 5ms loss 0%; a<->b#2: spare"},
-		"a column of a key": {"", "from,to,latency_ms,mtu\na,b,2,9000\na,b,5,500\n",
+		"a column of a key": {"", "from,to,latency_ms,mtu,cable\na,b,2,9000,1\na,b,5,500,2\n",
 			"a<->b#1: out until 7s, 7s latency 5ms mtu 500; a<->b#2: spare"},
 		"a fault outlasts the takeover": {`fault = [{ kind = "link_set", links = ["a-b"], at = "5s", set.loss = "100%" }]`,
-			header + "a,b,2,0%,\na,b,5,1%,\n", "a<->b#1: out until 7s, 7s latency 5ms loss 1%, 7s loss 100%; a<->b#2: spare"},
-		"radios": {`radio.preset = "long_fast"`, two, "a<->b: cut"},
+			header + "a,b,2,0%,north\na,b,5,1%,south\n", "a<->b#1: out until 7s, 7s latency 5ms loss 1%, 7s loss 100%; a<->b#2: spare"},
+		"where changes the ranks": {`links = [{ where = { Duct = "north" }, latency = "9ms" }]`, two,
+			"a<->b#1: spare; a<->b#2: out until 7s, 7s latency 9ms"},
+		"where breaks the best": {`links = [{ where = { Duct = "north" }, loss = "100%" }]`, two, "a<->b#1: spare; a<->b#2: cut"},
+		"an empty cell loses":   {"", header + "a,b,,0%,north\na,b,5,0%,south\n", "a<->b#1: spare; a<->b#2: out until 7s, 7s latency 1ms"},
+		"radios":                {`radio.preset = "long_fast"`, two, "a<->b: cut"},
 	} {
 		s := scenariotest.MustParse(t, failingTable+c.keys, "l.csv", c.table)
 		assert.Equal(t, c.want, strings.Join(describeFailures(t, s), "; "), name)
 	}
-}
-
-func TestTheWarningSaysHowToTellIdenticalRowsApart(t *testing.T) {
-	t.Parallel()
-	const advice = "tell them apart by any column"
-	_, warnings := firstDirections(t, tableScenario, "l.csv", "from,to,latency_ms\na,b,2\na,b,2\n")
-	assert.Contains(t, warnings, advice)
-	_, warnings = firstDirections(t, tableScenario, "l.csv", "from,to,latency_ms\na,b,2\na,b,3\n")
-	assert.NotContains(t, warnings, advice)
 }

@@ -34,7 +34,7 @@ func TestBadFaults(t *testing.T) {
 		{"none at random", "kind = \"isolate\"\nat = \"1s\"\nnodes = { random = 0 }\n", `x.toml:9: fault[0].nodes = {…}: random must be at least 1; ` + wantNodes},
 		{"random of text", "kind = \"isolate\"\nat = \"1s\"\nnodes = { random = \"2\" }\n", `x.toml:9: fault[0].nodes = {…}: random must be a whole number or a percentage from "0%" to "100%"; ` + wantNodes},
 		{"random misspelt", "kind = \"partition\"\nat = \"1s\"\ngroups = { ramdom = 2 }\n", `x.toml:9: fault[0].groups = {…}: is a table with keys other than random = N; ` + wantGroups},
-		{"links at random of a float", "kind = \"flap\"\nat = \"1s\"\nlinks = { random = 1.5 }\nmean_up = \"1s\"\nmean_down = \"1s\"\n", `x.toml:9: fault[0].links = {…}: random must be a whole number or a percentage from "0%" to "100%"; allowed: a list of "a->b" (one way), "a-b" or ["a", "b"] (both ways), { where = {…} } or { random = N }`},
+		{"links at random of a float", "kind = \"flap\"\nat = \"1s\"\nlinks = { random = 1.5 }\nmean_up = \"1s\"\nmean_down = \"1s\"\n", `x.toml:9: fault[0].links = {…}: random must be a whole number or a percentage from "0%" to "100%"; allowed: a list of "a->b" (one way), "a-b" or ["a", "b"] (both ways), { where = {…} }, in faults { random = N }, and in each_failure "*" or { all_but = [links] }`},
 		{"groups of text", "kind = \"partition\"\nat = \"1s\"\ngroups = \"n0\"\n", `x.toml:9: fault[0].groups = "n0": is a string; ` + wantGroups},
 		{"groups of ids", "kind = \"partition\"\nat = \"1s\"\ngroups = [\"n0\", \"n1\"]\n", `x.toml:9: fault[0].groups = ["n0", "n1"]: entry 0 is a string; ` + wantGroups},
 		{"empty group", "kind = \"partition\"\nat = \"1s\"\ngroups = [[\"n0\"], []]\n", `x.toml:9: fault[0].groups[1] = []: is empty; allowed: a list of ids, or "*" for the remaining nodes`},
@@ -48,7 +48,7 @@ x.toml:10: fault[0].mean_up = 3: has no unit; allowed: a duration such as "20ms"
 		{"mean of zero", churn + "mean_up = \"0s\"\nmean_down = \"1s\"\n", `x.toml:11: fault[0].mean_up = "0s": is out of range; allowed: 1us … 8760h`},
 		{"minimum above the mean", flap + "mean_up = \"1s\"\nmin_up = \"1001ms\"\nmean_down = \"1s\"\nmin_down = \"2s\"\n", `x.toml:11: fault[0].min_up = "1.001s": is above mean_up; allowed: at most 1s
 x.toml:13: fault[0].min_down = "2s": is above mean_down; allowed: at most 1s`},
-		{"a minimum for nodes", churn + "min_up = \"1s\"\nmean_up = \"1s\"\nmean_down = \"1s\"\n", `x.toml:11: fault[0].min_up = "1s": applies only to kind flap; allowed: name kind nodes mean_up mean_down lose outages at until every parallel`},
+		{"a minimum for nodes", churn + "min_up = \"1s\"\nmean_up = \"1s\"\nmean_down = \"1s\"\n", `x.toml:11: fault[0].min_up = "1s": applies only to kind flap; allowed: name kind nodes mean_up mean_down lose outages at until every parallel repaired`},
 		{"flap of no link", "kind = \"flap\"\nat = \"1s\"\nlinks = [\"n0-n2\"]\nmean_up = \"1s\"\nmean_down = \"1s\"\n", `x.toml:9: fault[0].links[0] = "n0-n2": is not a link of this mesh`},
 		{"swizzle without end", "kind = \"swizzle\"\nat = \"1s\"\nnodes = \"*\"\n", `x.toml:6: fault[0].until: is missing; required for a swizzle, which restores all its links by that time`},
 		{"too many outages", "kind = \"churn\"\nat = \"1s\"\nnodes = \"*\"\nmean_up = \"10us\"\nmean_down = \"10us\"\n", "x.toml:6: fault[0]: " + assemble.TooManyOutages},

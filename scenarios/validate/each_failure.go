@@ -17,6 +17,10 @@ func checkEachFailure(s *schema.Scenario, r *schema.Report, m *topology.Mesh) *s
 	if table.At >= s.Duration && !r.Touches("each_failure.at", "duration") {
 		r.Add("each_failure.at", table.At, "is not before the end of the run; allowed: less than %s", schema.FormatDuration(s.Duration))
 	}
+	if table.Until != 0 && (table.Until <= table.At || table.Until >= s.Duration) && !r.Touches("each_failure.at", "duration") {
+		r.Add("each_failure.until", table.Until, "is not between the failure and the end of the run; allowed: more than %s and less than %s",
+			schema.FormatDuration(table.At), schema.FormatDuration(s.Duration))
+	}
 	if i := slices.IndexFunc(s.Faults, schema.Fault.IsOfFailure); i >= 0 {
 		r.Add(schema.ElementPath("fault", i)+".name", s.Faults[i].Name, "is the name of the fault that [each_failure] adds; choose another")
 	}
@@ -64,7 +68,7 @@ func checkFailureMembers(table *schema.EachFailure, r *schema.Report, m *topolog
 	if !isInverted {
 		links = table.Links
 	}
-	m.CheckSingleLinks(r, "each_failure.links", schema.LinkSet(links))
+	m.CheckSingleLinks(r, "each_failure.links", links)
 	m.CheckFailureGroups(r, table)
 	for i, name := range table.MayCutOff {
 		if _, isNode := m.Lookup(name); !isNode && !m.NodesOpen && !r.Touches("each_failure.may_cut_off") {
@@ -103,7 +107,7 @@ func OneRun(s *schema.Scenario) (*schema.Scenario, error) {
 	if n := len(failures); n > 1 {
 		return nil, SeveralFailuresError{n + s.EachFailure.Pairs(n), failures[n-1].Override()}
 	}
-	return s.WithFailure(failures[0].Faults...), nil
+	return failures[0].In(s), nil
 }
 
 // WithOnlyFailure is OneRun for callers that report errors and several failures later; it then returns s itself.
@@ -113,4 +117,20 @@ func WithOnlyFailure(s *schema.Scenario) *schema.Scenario {
 		return one
 	}
 	return s
+}
+
+// AllRuns returns the scenario of each run that s stands for. That is s itself, unless it has [each_failure].
+func AllRuns(s *schema.Scenario) ([]*schema.Scenario, error) {
+	if s.EachFailure == nil {
+		return []*schema.Scenario{s}, nil
+	}
+	if _, err := Runnable(s, nil); err != nil {
+		return nil, err
+	}
+	failures, err := topology.FailuresOf(s)
+	runs := make([]*schema.Scenario, len(failures))
+	for i, f := range failures {
+		runs[i] = f.In(s)
+	}
+	return runs, err
 }

@@ -149,9 +149,13 @@ func expectEnv(s *schema.Scenario, m *topology.Mesh) expect.Env {
 	env.OnlyUnicasts = len(env.Programs) == 0 && schedulesOnlyUnicasts(s)
 	commandOf := cmdspec.Index(s)
 	env.Commands = slices.DeleteFunc(slices.Clone(env.Programs), func(id string) bool { return commandOf(id) == nil })
+	env.Repairs = map[string]clock.Time{}
 	for _, f := range s.Faults {
 		env.Faults = append(env.Faults, f.Name)
-		if f.Until == 0 {
+		if f.Repaired && f.Until != 0 {
+			env.Repairs[f.Name] = clock.Time(f.Until)
+		}
+		if f.Until == 0 || f.Repaired {
 			env.Endless = append(env.Endless, f.Name)
 		} else if f.IsEndless(s.Duration) {
 			env.EndingLater = append(env.EndingLater, f.Name)

@@ -51,10 +51,13 @@ func checkPartition(k schema.Partition, r *schema.Report, path string, m *topolo
 	}
 }
 
-// checkParallel checks a fault's part in the failure of a parallel link.
+// checkParallel checks a fault's part in a failure of [each_failure].
 func checkParallel(r *schema.Report, path string, f *schema.Fault) {
 	key := path + ".parallel"
 	change, _ := f.Kind.(schema.LinkChange)
+	if f.Repaired && (f.Every > 0 || f.Kind != nil && schema.RecursByItself(f.Kind)) {
+		r.Add(path+".repaired", true, "does not apply to a fault that recurs or is intermittent")
+	}
 	switch {
 	case f.Parallel == "" || f.Kind == nil || r.Touches(key):
 	case f.Every > 0 || schema.RecursByItself(f.Kind):

@@ -307,13 +307,32 @@ func checkEvery(s *schema.Scenario, r *schema.Report, path string, f *schema.Fau
 	}
 }
 
+// checkFlowEnds checks the nodes of a traffic entry. If a row of a table gave the entry, that row gets the blame.
+func checkFlowEnds(s *schema.Scenario, r *schema.Report, m *topology.Mesh, path string, t *schema.Traffic) {
+	first := len(r.Problems)
+	checkSources(m, r, path+".from", t.From)
+	firstOfTarget := len(r.Problems)
+	checkTarget(m, r, path+".to", t)
+	done := s.Origin().Completion
+	if done == nil || done.FlowRows[t.Name].Line == 0 {
+		return
+	}
+	for i := first; i < len(r.Problems); i++ {
+		if p := &r.Problems[i]; !p.Warning {
+			p.File, p.Line, p.Key = done.FlowRows[t.Name].File, done.FlowRows[t.Name].Line, "source"
+			if i >= firstOfTarget {
+				p.Key = "destination"
+			}
+		}
+	}
+}
+
 // checkReferences checks everything that refers to nodes and links.
 func checkReferences(s *schema.Scenario, r *schema.Report, m *topology.Mesh) {
 	checkAdversaryNodes(s, r, m) // first, since they define the node sets
 	for i := range s.Traffic {
 		t, path := &s.Traffic[i], schema.ElementPath("traffic", i)
-		checkSources(m, r, path+".from", t.From)
-		checkTarget(m, r, path+".to", t)
+		checkFlowEnds(s, r, m, path, t)
 		if !r.Touches(path + ".file") {
 			topology.ReadFlows(s, r, m, i)
 		}

@@ -10,6 +10,7 @@ import (
 	"github.com/expr-lang/expr/ast"
 	"github.com/expr-lang/expr/file"
 
+	"meshsim/clock"
 	"meshsim/internal/diagnostic"
 	"meshsim/sim"
 	"meshsim/trace/observe"
@@ -28,6 +29,8 @@ type Env struct {
 	Subjects []Subject // what the scenario has
 	// Endless has those of Faults without an end. Spec.Limit counts from their beginning.
 	Endless []string
+	// Repairs has the times at which some of Endless end after all. Spec.Limit counts from these too.
+	Repairs map[string]clock.Time
 	// EndingLater has those of Faults that first end after the run. They are endless for after = "*". An expectation
 	// that names one is about its end, and so is never evaluated.
 	EndingLater []string
@@ -76,6 +79,7 @@ func Compile(specs []Spec, env Env) (*Set, []diagnostic.Diagnostic) {
 	s := &Set{last: -1, nodes: listOf(env.Nodes), subjects: make(map[Subject]bool), hasDeadline: env.HasDeadline, allows: env.Allows}
 	s.noEvidence = env.NoEvidence
 	s.endless = slices.Concat(env.Endless, env.EndingLater)
+	s.repairs = env.Repairs
 	s.backups = env.Backups
 	s.spares = env.Spares
 	for _, subject := range env.Subjects {

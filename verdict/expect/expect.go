@@ -72,9 +72,10 @@ type Set struct {
 	claims     map[string]bool                          // ids of the claims received so far; nil if no expression reads a claim
 	connected  map[Subject]bool                         // a handshake has completed or a session has opened, during the warm-up too
 
-	endless []string // the faults without an end in the run
-	backups []string // see Env
-	spares  []string // likewise
+	endless []string              // the faults without an end in the run
+	repairs map[string]clock.Time // see Env
+	backups []string              // likewise
+	spares  []string              // likewise
 	active  activeFaults
 	hits    *trafficHits // nil unless an expectation that may time a fault reads traffic
 
@@ -168,6 +169,7 @@ func (s *Set) Emit(e *trace.Event) {
 			x.faultChanged(s, e.Name, e.T, e.Kind == trace.FaultEnd)
 		}
 		s.followAnyFault(e)
+		s.followRepair(e)
 		if e.Kind == trace.FaultBegin {
 			s.followCoverage(e.Name, e.T)
 			s.closeGaps(e.Name, e.T)

@@ -106,6 +106,8 @@ func (x *expectation) finishWindows(s *Set, end clock.Time) {
 		x.vacuous(end, trueFromTheStart)
 	case x.isUntimed():
 		x.vacuous(end, x.whyUntimed())
+	case x.awaitsRepair():
+		x.vacuous(end, "the run ended before the deadline after the repair")
 	case x.met > 0:
 		x.verdict, x.at, x.value = Passed, x.metAt, x.metText
 		x.cutOff = x.cond.cutOffPairs()

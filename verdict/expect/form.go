@@ -23,7 +23,6 @@ type expectation struct {
 	onlyDelivered bool // reads what only delivered envelopes have
 	readsType     bool // reads envelope.type
 	ofSegments    bool // names the envelopes of sessions
-	endless       bool // the fault that After names has no end
 	followsAll    bool // see anyFault
 
 	windows         []*name    // those that read a last(…)
@@ -64,6 +63,8 @@ type progress struct {
 	untestedFault     clock.Time // when that fault began, if the expectation seems to be about it
 
 	falsePeriods   falsePeriods
+	endless        bool       // the fault that After names has no end, or is yet to be repaired
+	repairedAt     clock.Time // see repair.go; 0 before that
 	begun          bool       // the endless fault has begun
 	faultBegan     clock.Time // the latest beginning of a fault that After stands for
 	heldOnOldValue bool       // a window was discarded for that reason; see evidence.go
@@ -440,6 +441,8 @@ func (x *expectation) fail(s *Set, t clock.Time) {
 	x.decide(Failed, t)
 	if x.followsAll {
 		x.note = "the limit counts from when " + x.openingFault()
+	} else if x.repairedAt != 0 && x.from == x.repairedAt {
+		x.note = fmt.Sprintf("the limit counts from the repair at %v", time.Duration(x.from))
 	} else if x.met > 0 {
 		x.note = fmt.Sprintf("the fault ended at %v; earlier occurrences passed", time.Duration(x.from))
 	}

@@ -278,6 +278,9 @@ func withoutNotes(set *Set) []Result {
 	all := set.Results()
 	for i := range all {
 		all[i].Note = ""
+		if all[i].Verdict == Failed {
+			all[i].Coverage = nil
+		}
 		all[i].TookNS, all[i].TookAtLeast = 0, false
 	}
 	return all

@@ -114,6 +114,9 @@ func (q *failureRuns) describe() string {
 		how = "alone and in " + console.Plural(pairs, "pair")
 	}
 	text := fmt.Sprintf("%s, each failing %s at %v", human.And(parts), how, q.Scenario.EachFailure.At)
+	if until := q.Scenario.EachFailure.Until; until != 0 {
+		text += fmt.Sprintf(" until %v", until)
+	}
 	if q.Seeds.Count() == 1 {
 		text += fmt.Sprintf("; seed %d", q.Seeds.First)
 	} else {
@@ -194,7 +197,11 @@ func (p *printer) damage(q *failureRuns, named int) {
 	}
 	broken := q.FailuresWhere(func(r *suite.Run) bool { return r.Result.FinalRoutes.Broken > 0 })
 	if len(broken) > 0 {
-		p.Row("no route", "routes are still broken at the end after %s", listFailures(broken, named, nil))
+		when := "the end"
+		if q.Scenario.EachFailure.Until != 0 {
+			when = "the repair"
+		}
+		p.Row("no route", "routes are still broken at %s after %s", when, listFailures(broken, named, nil))
 	}
 }
 

@@ -151,7 +151,7 @@ each_failure = { at = "2s", links = [], nodes = [] }`)
 func TestBadSetsAreRefused(t *testing.T) {
 	writeDucts(t, "")
 	for set, want := range map[string]string{
-		`each_failure.groups=["duct"]`:         `is no text column of the topology's file (did you mean "Duct"?)`,
+		`each_failure.groups=["Ducts"]`:        `is no text column of the topology's file (did you mean "Duct"?)`,
 		`each_failure.groups=["a","b"]`:        "needs its own brackets",
 		`each_failure.groups=[["a","x"]]`:      `each_failure.groups[0][1] = "x": is not a node or a link`,
 		`each_failure.groups=[["a","a<->c"]]`:  "is not a link of this mesh",

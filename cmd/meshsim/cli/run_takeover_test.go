@@ -83,10 +83,10 @@ func TestTheFailureOfASpareMissesWithin(t *testing.T) {
 	assert.Contains(t, outputOf(t, exitVacuous, run+` --set each_failure.links=["c-d#2","c-d#3"]`), "only a spare failed")
 
 	// No route takes the cable in use, or the link from b to d. A spare excuses neither.
-	write(t, "map.csv", strings.Replace(doubledSpur, "a,b,1,100,\n", "a,b,1,100,\na,b,2,100,\na,d,1,100,\nb,d,90,100,\n", 1))
+	write(t, "map.csv", strings.Replace(doubledSpur, "a,b,1,100,\n", "a,b,1,100,\na,b,2,100,east\na,d,1,100,\nb,d,90,100,\n", 1))
 	const set = ` --set each_failure={at="4s",links=[],nodes=[],groups=[["a-b#2","b-d"]]}`
 	assert.Contains(t, outputOf(t, exitVacuous, run+set), "already true when the fault began")
-	write(t, "map.csv", "from,to,latency_ms\na,c,1\na,d,1\nc,d,50\nc,d,60\n")
+	write(t, "map.csv", "from,to,latency_ms,cable\na,c,1,A\na,d,1,B\nc,d,50,C\nc,d,60,D\n")
 	assert.Equal(t, []string{"c<->d#1"}, notPassed(t, exitVacuous, within))
 }
 

@@ -186,7 +186,7 @@ expect = [{ at_end = "traffic.in_time('25ms') == 1" }]
 		{"1,8", "0.256,2", `link rig → coast is now "256kbit/s", and was "1Mbit/s"`},
 		{"1,8", "0.256,0.256", `link rig → coast is now "256kbit/s", and was "1Mbit/s"`},
 		{"1,1", "0.256,2", `link rig → coast is now "256kbit/s", and was "1Mbit/s"`},
-		{"1,1", "0.256,0.256", `link coast – rig is now "256kbit/s", and was "1Mbit/s"`},
+		{"1,1", "0.256,0.256", `link rig → coast is now "256kbit/s", and was "1Mbit/s"`},
 	} {
 		write(t, "old/map.csv", header+"rig,coast,1,"+test.was+"\n")
 		write(t, "map.csv", header+"rig,coast,1,"+test.now+"\n")

@@ -80,8 +80,6 @@ func (e *editor) walk(v reflect.Value, key string) {
 		e.list(&p.IDs, plain)
 	case *schema.LinkSet:
 		e.list((*[]string)(p), Key{Name: key, OfLinks: true, Targets: true})
-	case *schema.LinkChoice:
-		e.list((*[]string)(p), Key{Name: key, OfLinks: true})
 	case *[]schema.NodeOutage:
 		editOutages(e, p, plain, func(o *schema.NodeOutage) *string { return &o.Node })
 	case *[]schema.LinkOutage:

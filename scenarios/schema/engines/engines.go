@@ -28,7 +28,7 @@ func Compare(engine int64, files map[string]string) Likeness {
 	switch {
 	case engine < 6 || engine > 20:
 		return Different
-	case engine >= 19 || len(files) == 0:
+	case engine == 20 || len(files) == 0:
 		return Same
 	case engine == 6:
 		return OftenMisread
