@@ -39,25 +39,51 @@ type rowEdit struct {
 	column int // −1 for the whole row
 }
 
-// rowChangesOf returns nil unless both maps are tables with the same columns.
-func rowChangesOf(s, old *schema.Scenario) *rowChanges {
+// rowChangesOf returns nil unless both maps are tables with the same columns. It also does if a link that has several
+// rows has changed, since no single measurement is the cause then. nowLinks and wasLinks are the links of the tables.
+func rowChangesOf(s, old *schema.Scenario, nowLinks, wasLinks *network) *rowChanges {
 	now, was := topology.RowsOfMap(s), topology.RowsOfMap(old)
 	if now == nil || was == nil || now.Header == nil || !slices.Equal(now.Header, was.Header) {
 		return nil
 	}
-	c := &rowChanges{name: s.Topology.Kind.(schema.LinkFile).Path, table: now}
-	padded := func(cells []string) []string {
-		return append(cells, make([]string, max(len(now.Header)-len(cells), 0))...)
+	repeatedRows := func(table *netfile.LinkRows) (rows [][]string) {
+		for _, row := range table.Rows {
+			if now.Repeated[row.Ends] || was.Repeated[row.Ends] {
+				rows = append(rows, row.Cells)
+			}
+		}
+		return rows
 	}
-	byEnds := map[ends][]int{}
+	if !slices.EqualFunc(repeatedRows(now), repeatedRows(was), slices.Equal) {
+		return nil
+	}
+	c := &rowChanges{name: s.Topology.Kind.(schema.LinkFile).Path, table: now}
+	byEnds := map[ends][]int{} // the rows without a partner
 	for i, row := range now.Rows {
-		c.rows = append(c.rows, rowChange{ends: row.Ends, line: row.Line, now: padded(row.Cells)})
+		c.rows = append(c.rows, rowChange{ends: row.Ends, line: row.Line, now: c.padded(row.Cells)})
 		byEnds[row.Ends] = append(byEnds[row.Ends], i)
 	}
-	unmatched := was.Rows
-	for allowed := 0; allowed <= len(now.Header) && len(unmatched) > 0; allowed++ { // the most similar rows first
-		unmatched = slices.DeleteFunc(unmatched, func(row netfile.LinkRow) bool {
-			cells, candidates := padded(row.Cells), byEnds[row.Ends]
+	unmatched := c.match(slices.Clone(was.Rows), byEnds)
+	for i := range unmatched {
+		row, pair := &unmatched[i], ends(unmatched[i].Ends).pair()
+		isSwapped := len(byEnds[ends{row.Ends[1], row.Ends[0]}]) > 0 && nowLinks.directions(pair) == wasLinks.directions(pair)
+		if a, b := now.EndColumns[0], now.EndColumns[1]; isSwapped {
+			row.Cells = slices.Clone(row.Cells)
+			row.Cells[a], row.Cells[b] = row.Cells[b], row.Cells[a]
+			row.Ends[0], row.Ends[1] = row.Ends[1], row.Ends[0]
+		}
+	}
+	for _, row := range c.match(unmatched, byEnds) {
+		c.rows = append(c.rows, rowChange{ends: row.Ends, was: c.padded(row.Cells)})
+	}
+	return c
+}
+
+// match gives earlier rows to the present ones with the same ends, the most similar first. It returns the others.
+func (c *rowChanges) match(earlier []netfile.LinkRow, byEnds map[ends][]int) (unmatched []netfile.LinkRow) {
+	for allowed := 0; allowed <= len(c.table.Header) && len(earlier) > 0; allowed++ {
+		earlier = slices.DeleteFunc(earlier, func(row netfile.LinkRow) bool {
+			cells, candidates := c.padded(row.Cells), byEnds[row.Ends]
 			k := slices.IndexFunc(candidates, func(i int) bool { return len(changedColumns(c.rows[i].now, cells)) <= allowed })
 			if k >= 0 {
 				c.rows[candidates[k]].was = cells
@@ -66,10 +92,11 @@ func rowChangesOf(s, old *schema.Scenario) *rowChanges {
 			return k >= 0
 		})
 	}
-	for _, row := range unmatched {
-		c.rows = append(c.rows, rowChange{ends: row.Ends, was: padded(row.Cells)})
-	}
-	return c
+	return earlier
+}
+
+func (c *rowChanges) padded(cells []string) []string {
+	return append(slices.Clip(cells), make([]string, max(len(c.table.Header)-len(cells), 0))...)
 }
 
 func changedColumns(now, was []string) (columns []int) {

@@ -182,7 +182,7 @@ func (l *list) compareMaps(old *schema.Scenario) {
 	if now == nil || was == nil {
 		return
 	}
-	if rows := rowChangesOf(l.scenario, old); rows != nil {
+	if rows := rowChangesOf(l.scenario, old, now, was); rows != nil {
 		l.all[whole].Kind = WholeMap
 		l.compareRows(rows, now, was)
 		return

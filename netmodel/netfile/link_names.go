@@ -26,8 +26,12 @@ const (
 var (
 	linkNameHeader = regexp.MustCompile(`^(key|(link|cable|line|circuit|edge)(id|no|nr|number|name)?)$`)
 	sampleHeader   = regexp.MustCompile(`^((samples?|hour|measurement|trial|attempt|run|seq|sequence)(id|no|nr|number)?|(measured|sampled|tested)(at|on))$`)
-	portWords      = []string{"port", "ports", "interface", "iface", "intf", "ifname", "headport", "tailport", "sourceport", "targetport"}
+
+	// portNameHeader doesn't match a counter, such as port_errors.
+	portNameHeader = regexp.MustCompile(`^(` + endWord + `)*(ports?|interface|iface|intf|ifname)(name|id|no|nr|number|` + endWord + `)*$`)
 )
+
+const endWord = `source|src|target|dst|dest|destination|from|to|local|remote|peer|neighbou?r|head|tail|side|end|site|node|device|switch|router|[abz12]`
 
 // maxInterfaceNumber separates the ports of devices from those of TCP and UDP, which change between measurements.
 const maxInterfaceNumber = 1023
@@ -40,7 +44,7 @@ func roleOf(header string) role {
 		return idRole
 	case sampleHeader.MatchString(name):
 		return numberRole
-	case slices.ContainsFunc(spell(header), func(word string) bool { return slices.Contains(portWords, strings.TrimRight(word, "12")) }):
+	case portNameHeader.MatchString(name):
 		return portRole
 	}
 	return textRole

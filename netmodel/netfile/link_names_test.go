@@ -28,6 +28,7 @@ func TestNamesTellLinksApart(t *testing.T) {
 		"an omitted port":         {CSV, "from,to,Port A,Port B\np,q,e1,e2\np,q,e1,", 1, "repeated_link"},
 		"a list in two orders":    {CSV, "from,to,Duct\np,q,x;y\np,q,y; x", 1, "repeated_link"},
 		"opposite, crossed ports": {CSV, "from,to,Port A,Port B\np,q,e1,e2\nq,p,e1,e2\nq,r,e3,e1", 1, "two_media"},
+		"counters of a port":      {CSV, "from,to,Port errors\np,q,3\np,q,7", 1, "repeated_link"},
 		"throughputs":             {CSV, "from,to,Throughput (Mbps)\np,q,94\np,q,91", 1, "repeated_link"},
 		"capacities":              {CSV, "from,to,Capacity (Mbps)\np,q,100\np,q,10", 2, "parallel_links"},
 		"one id, two ducts":       {CSV, "link_id,from,to,Duct\nL4,p,q,lane\nL4,p,q,field", 1, "repeated_link"},
@@ -81,7 +82,7 @@ func numberedRows(count int) (rows string) {
 
 func TestOnlyWordsUnderAPossibleStatusAreRefused(t *testing.T) {
 	for cell, isRefused := range map[string]bool{
-		"Planned": true, "planned 2027": true, "in design": true, "down(2)": true, "false": true,
+		"Planned": true, "planned 2027": true, "2 - Planned": true, "2027 planned": true, "in design": true, "down(2)": true, "false": true,
 		"Active": false, "in service": false, "n/a": false, "-": false, "3": false, "12 days": false, "2026-03-01": false, `"Jan 5, 2026"`: false,
 	} {
 		_, problems := parse(CSV, []byte("from,to,Link Status\np,q,"+cell), 100, 100)

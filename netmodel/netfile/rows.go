@@ -8,8 +8,12 @@ import (
 
 // LinkRows is a table of links in a form that can be edited, and read again.
 type LinkRows struct {
-	Header []string // nil if it has none
-	Rows   []LinkRow
+	Header     []string // nil if it has none
+	Rows       []LinkRow
+	EndColumns [2]int
+
+	// Repeated has the directions, by the ids of their ends, whose link has several rows.
+	Repeated map[[2]string]bool
 
 	above     string // the text before the first row
 	separator rune
@@ -24,7 +28,7 @@ type LinkRow struct {
 
 // editable returns the rows of a table of links, or nil if it has none.
 func (t *Table) editable() *LinkRows {
-	all := &LinkRows{Header: t.Header, separator: t.separator}
+	all := &LinkRows{Header: t.Header, EndColumns: [2]int(t.Places), Repeated: map[[2]string]bool{}, separator: t.separator}
 	for row := range t.Rows() {
 		if t.emptyEnd(row) != "" || t.Repeats(row) {
 			continue

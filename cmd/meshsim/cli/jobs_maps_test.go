@@ -112,3 +112,21 @@ func TestAnUnknownNodeOfAFlowHasItsLine(t *testing.T) {
 	require.NoError(t, os.WriteFile("rates.csv", []byte("from,to,rate\nhall,hut,1/s\nhall,hutt,2/s\n"), 0o666))
 	assert.Contains(t, job(t, exitBadInput, `run spur.toml --set traffic=[{file="rates.csv"}]`), "rates.csv:3: destination")
 }
+
+func TestSinceNamesAValueWithItsUnit(t *testing.T) {
+	enterJobs(t)
+	const scenario = `duration = "3s"
+topology = { kind = "file", path = "m.csv" }
+traffic = [{ from = "x", to = "z", rate = "5/s" }]
+expect = [{ at_end = "traffic.latency_ns.max < '100ms'" }]
+`
+	require.NoError(t, os.Mkdir("old", 0o777))
+	const header = "from,to,latency_ms\nx,y,1\n"
+	for was, now := range map[string]string{"y,z,1": "z,y,900", "y,z,1\ny,z,2": "y,z,900\ny,z,901"} {
+		write(t, "old/s.toml", scenario)
+		write(t, "old/m.csv", header+was)
+		write(t, "s.toml", scenario)
+		write(t, "m.csv", header+now)
+		assert.Contains(t, job(t, exitFailed, "run s.toml --since old/s.toml --no-file"), `the latency of link y – z is now "900ms", and was "1ms"`)
+	}
+}
