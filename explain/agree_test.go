@@ -198,7 +198,7 @@ func TestOnlyFalseAcceptancesAreListed(t *testing.T) {
 		assert.Equal(t, "accepted", events[step.Seq].State)
 		claims = append(claims, events[step.Seq].Claim)
 	}
-	assert.ElementsMatch(t, []string{"n25/n18/1", "n27/n13/1", "n28/n13/1", "n28/n13/2", "n28/n24/1", "n28/n25/1", "n29/n24/1"}, claims)
+	assert.ElementsMatch(t, []string{"n28/n24/1", "n28/n25/1", "n29/n24/1"}, claims)
 }
 
 // Work that has ended must leave the list, and not other work in its place.

@@ -42,7 +42,7 @@ func TestDiffOfSweeps(t *testing.T) {
 		{"--set link.latency=12ms --metric traffic.latency_ns.min", "", exitFailed, `latency_ns.min .* worse`},
 		{"--set link.loss=0% --set link.latency=12ms", "", exitFailed, "note: more messages arrive"},
 		{"--runs 1 --set expect[0].within=last('2s').traffic.loss<1", "", exitVacuous, `last\('2s'\).traffic.loss is compared only`},
-		{"--runs 1 --set expect[0].within=routing.reachability==1", "", exitVacuous, "an expectation reads routing.reachability"},
+		{"--runs 1 --set expect[0].within=routing.reachability==1", "", exitVacuous, "only the second sweep recorded routing.reachability"},
 		{"--runs 1 --vary duration=16001ms,30s", "", exitVacuous, "vacuous runs with new combinations or seeds: 1"},
 		{"--set routing.hello_interval=3s", "", exitFailed, `routes_recover.took_ns .* worse`},
 		{"--set routing.max_hops=1", "--metric links.bytes", exitFailed, `20 runs broke.*"routes recover"`},

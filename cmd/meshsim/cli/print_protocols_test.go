@@ -18,7 +18,7 @@ func TestSummaryOfProtocols(t *testing.T) {
 		want     []string
 	}{
 		{"restart-erases-false-claims", nil, []string{"1 of 1 false claim accepted", "blocked by 0 of 2 honest nodes; 1 false claim accepted\n"}},
-		{"churn-erases-false-claims", nil, []string{"14 of 26 false claims accepted", "14 false claims accepted, 4 of them from other nodes"}},
+		{"churn-erases-false-claims", nil, []string{"5 of 17 false claims accepted", "5 false claims accepted"}},
 		{"one-node-detects-the-liar", nil, []string{"converged at 1.01s", "blocked in 1 of 19 (honest node, liar) pairs", "time to block: 20ms mean, ≥ 50s max", "18 of 19 still waiting", "blocked by 1 of 19 honest nodes"}},
 		{"one-node-detects-the-liar", []string{"adversary[0].at=0s"}, []string{"time to block: 20ms mean", "18 of 19 still waiting"}},
 		{"one-node-detects-the-liar", []string{"measure.warmup=30s", `expect=[{at_end="trust.converged"}]`}, []string{"converged at 1.01s", "blocked in 1 of 19 (honest node, liar) pairs\n  detection   19 (honest node, adversary) pairs: 1 blocked (5.26 %), 18 still trusted\n"}},

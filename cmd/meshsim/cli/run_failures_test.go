@@ -124,7 +124,7 @@ func TestEachFailureSelects(t *testing.T) {
 		"each_failure.nodes=x":                                    "each_failure.nodes",
 		"each_failure.links=a-c":                                  "each_failure.links[0]",
 		"each_failure.nodes={random=2}":                           "can't be random",
-		"each_failure.links={random=2}":                           "keys other than all_but",
+		"each_failure.links={random=2}":                           "can't be random",
 		`each_failure={at="5s",links=[],nodes=[]}`:                "selects no link and no node",
 		`fault=[{name="failure",kind="crash",nodes="a",at="1s"}]`: "is the name of the fault that [each_failure] adds",
 	} {

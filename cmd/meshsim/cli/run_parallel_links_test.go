@@ -38,7 +38,7 @@ func TestParallelLinksFailTogetherOnlyInOneDuct(t *testing.T) {
 	assert.Regexp(t, `outages +(1\.5|2)\S*s to \S+ if link c<->d#1 fails`, outputOf(t, exitPassed, "run map.toml --strict"))
 	assert.Equal(t, []string{"c<->d#1 + c<->d#2"}, notPassed(t, exitFailed, "each_failure.groups=[]", "each_failure.at_once=2"))
 	assert.Equal(t, []string{"c<->d#1+c<->d#2"}, notPassed(t, exitFailed, `each_failure.groups=[["c-d"]]`))
-	write(t, "map.csv", strings.Replace(doubledSpur, "south", "north", 1))
+	write(t, "map.csv", strings.Replace(doubledSpur, "south", "north;lane", 1))
 	assert.Equal(t, []string{"Duct=north"}, notPassed(t, exitFailed))
 }
 

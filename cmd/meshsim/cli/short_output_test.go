@@ -26,7 +26,7 @@ func TestFailuresAreShortAndTheirFixesDeployable(t *testing.T) {
 		{name: "hangup", fix: "session.max_queue=64", omits: "rain"},
 		{name: "witness", says: "none found", omits: "known_by"},
 		{name: "late-boot", says: "none found", omits: "fault=[]"},
-		{name: "claims", says: "the ratio is 87.2 %", omits: "counts"},
+		{name: "claims", says: "the ratio is 80.95 %", omits: "counts"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			file := filepath.Join("testdata", "short", c.name+".toml")

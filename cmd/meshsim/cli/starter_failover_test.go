@@ -131,7 +131,7 @@ expect = [{ at_end = "traffic.worst_pair_ratio > '75%'" }]`)
 	got := outputOf(t, exitFailed, "run s.toml")
 	assert.Contains(t, got, "traffic.worst_pair_ratio = 75 % (6 of 8 from n0 to n2)")
 	assert.Contains(t, got, "2 of 8 deliveries are missing")
-	assert.Contains(t, outputOf(t, exitVacuous, "run s.toml --set traffic[0].to=n3"), "running and connected")
+	assert.Contains(t, outputOf(t, exitVacuous, "run s.toml --set traffic[0].to=n3"), "outside an accepted cut")
 }
 
 // The probes of one node stay on one link, so only the routes can show these mistakes.

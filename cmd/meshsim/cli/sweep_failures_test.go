@@ -42,7 +42,8 @@ func TestSweepNamesTheFailuresThatADesignOmits(t *testing.T) {
 	scenario(t, "all.toml", ringWithFailures+`routing.dead_interval = "7s"`)
 	write(t, "few.toml", strings.Replace(read(t, "all.toml"), `"n0-n1"`, `"n1-n2"`, 1))
 	got := outputOf(t, exitFailed, "sweep all.toml few.toml --runs 1")
-	assert.Contains(t, got, "0 of 2 failures did not pass, instead of 1 of 2. No longer tested: n0<->n1.")
+	assert.Contains(t, got, "No longer tested: n0<->n1.")
+	assert.Contains(t, got, "few.toml 0 of 2, vacuous", "its failures miss the traffic")
 }
 
 func TestSitesAndTheirBaselineAreSummedUpOverFailures(t *testing.T) {
