@@ -1,6 +1,7 @@
 package netfile
 
 import (
+	"cmp"
 	"regexp"
 	"slices"
 	"strings"
@@ -166,7 +167,7 @@ func (b *builder) refuseOppositeNames() {
 	mixed := map[[2]int32]bool{} // the pairs that look like a wire and its backup
 	for e := range b.edges.all() {
 		opposites := rows[reversed(e.ends)]
-		if len(opposites) == 0 || !slices.Contains(rows[e.ends], e) || e.ends[0] == e.ends[1] || rows[e.ends][0].line < opposites[0].line {
+		if len(opposites) == 0 || !slices.Contains(rows[e.ends], e) || !rows[e.ends][0].follows(opposites[0]) {
 			continue
 		}
 		name := b.nameOf(&e.there, false)
@@ -195,4 +196,8 @@ func (b *builder) refuseOppositeNames() {
 		b.note(diagnostic.Diagnostic{Mistake: "two_media", Line: int(e.line),
 			Message: doubt + "assuming one link (" + advice + ")", Refusal: doubt + advice})
 	}
+}
+
+func (e *edge) follows(other *edge) bool {
+	return cmp.Or(e.line-other.line, e.entry-other.entry) > 0
 }

@@ -136,13 +136,12 @@ func (f knownFile) replacing(old linkColumn, columns ...linkColumn) knownFile {
 	return f.with(columns...)
 }
 
-// as gives the file a format. In a table, a,b and b,a are one link by convention, so a backup needs a mark there.
+// as gives the file a format. In a table, a,b and b,a are one link by convention, so a backup needs a column direction there.
 func (f knownFile) as(format linkFormat) knownFile {
 	main, last := f.records[0], f.records[len(f.records)-1]
 	isReversed := f.hasBackup && !f.perDirection && last.from == main.to
-	isMarked := main.medium == "fiber" && last.medium == "satellite" || main.medium == "wifi" && last.medium == "vpn"
 	f.format = format
-	f.saysBothWays = format.isTable && isReversed && !isMarked
+	f.saysBothWays = format.isTable && isReversed
 	return f
 }
 
