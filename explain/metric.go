@@ -140,7 +140,7 @@ func (q *failureExplainer) call(r expect.Read, at clock.Time) error {
 	case "route":
 		return q.include(ExplainRoute(q.run, a, b, time.Duration(at)))
 	case "trust":
-		return q.include(ExplainTrust(q.run, a, b, time.Duration(at)))
+		return q.include(explainTrust(q.run, a, b, time.Duration(at), !isAdversary(q.result, b))) // nobody wants a liar trusted
 	case "claim":
 		if x, err := ExplainClaim(q.run, a); err == nil { // otherwise there is no such claim
 			return q.include(x, nil)

@@ -26,6 +26,11 @@ const AtTheEnd = time.Duration(-1)
 // changed the level, who convinced a, and why a believed them. If a does not trust b,
 // it says what is missing.
 func ExplainTrust(p *RecordedRun, a, b string, at time.Duration) (*Explanation, error) {
+	return explainTrust(p, a, b, at, true)
+}
+
+// explainTrust is ExplainTrust. Without saysWhatIsMissing, it gives no advice on earning trust.
+func explainTrust(p *RecordedRun, a, b string, at time.Duration, saysWhatIsMissing bool) (*Explanation, error) {
 	node, peer, err := p.pair(a, b)
 	if err != nil {
 		return nil, err
@@ -53,13 +58,15 @@ func ExplainTrust(p *RecordedRun, a, b string, at time.Duration) (*Explanation, 
 		if err != nil {
 			return nil, err
 		}
-		x.Answer = append(t.levelSummary(node, peer, turns, &m.Nodes[0]), t.missingForTrust(&m.Nodes[0], node, peer, p.Scenario.Trust.Verify)...)
+		x.Answer = t.levelSummary(node, peer, turns, &m.Nodes[0])
+		if saysWhatIsMissing {
+			x.Answer = append(x.Answer, t.missingForTrust(&m.Nodes[0], node, peer, p.Scenario.Trust.Verify)...)
+		}
 		record := peerRecord(&m.Nodes[0], t.name(peer))
 		if x.Answer[0] == record.Trust { // scripts read the bare level
 			x.Hints.Lead = fmt.Sprintf("%s rates %s as %s", a, b, record.Trust)
 		}
-		hasNode := func(r run.AdversaryResult) bool { return slices.Contains(r.Nodes, t.name(node)) }
-		if !slices.ContainsFunc(result.Adversaries, hasNode) { // a colluder ignores proofs whatever its model says
+		if !isAdversary(result, t.name(node)) { // a colluder ignores proofs whatever its model says
 			x.Hints.Reason = ignoredProof(a, record)
 		}
 		if pair := (subject{node, peer}); record.Trust == "unknown" || record.Trust == "probing" {
@@ -92,6 +99,10 @@ func ExplainTrust(p *RecordedRun, a, b string, at time.Duration) (*Explanation, 
 	x.Answer = append(x.Answer, t.strikes(turns)...)
 	x.Notes = p.Notes
 	return x, nil
+}
+
+func isAdversary(r *run.Result, node string) bool {
+	return slices.ContainsFunc(r.Adversaries, func(a run.AdversaryResult) bool { return slices.Contains(a.Nodes, node) })
 }
 
 // describeConflicts says how many of a peer's statements a node has judged false.

@@ -28,8 +28,10 @@ func deadlineOf(t rapid.TB) time.Time {
 // stopBeforeTimeout returns a function that reports whether deadlineOf, as of now, has passed.
 func stopBeforeTimeout(t rapid.TB) func() bool {
 	deadline := deadlineOf(t)
-	return func() bool { return !deadline.IsZero() && time.Now().After(deadline) }
+	return func() bool { return hasPassed(deadline) }
 }
+
+func hasPassed(deadline time.Time) bool { return !deadline.IsZero() && time.Now().After(deadline) }
 
 // withStop returns options whose runs also end when stop says so.
 func withStop(o scenarios.Options, stop func() bool) scenarios.Options {
@@ -51,13 +53,15 @@ func wantedChecks() int {
 	return wanted
 }
 
-// checkExtent fails a search that ran nothing, and warns if rapid ended it early.
-func (c *check) checkExtent(t rapid.TB, passed, wanted int) {
+// checkExtent fails a search that ran nothing, and warns if the deadline ended it early.
+// The warning ends with what else is worth knowing.
+func checkExtent(t rapid.TB, passed, wanted int, omission string) {
 	t.Helper()
-	if passed+c.kept == 0 {
-		t.Fatal("the search ran no scenario; raise -rapid.checks, which -short divides by 5")
+	if passed == 0 {
+		t.Fatal("the search ran no example; raise -timeout, or -rapid.checks, which -short divides by 5")
 	}
 	if passed < wanted { // t.Log would need -v
-		fmt.Fprintf(os.Stderr, "meshtest: warning: %s: -timeout cut the search short after %d of %d scenarios\n", t.Name(), passed, wanted)
+		fmt.Fprintf(os.Stderr, "meshtest: warning: %s: -timeout cut the search short after %d of %d examples%s\n",
+			t.Name(), passed, wanted, omission)
 	}
 }

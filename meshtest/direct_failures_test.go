@@ -61,7 +61,7 @@ func TestNoFailureIsLost(t *testing.T) {
 		"fatal":      {check((*testing.T).Fatal), nil, 1, `-rapid.seed=\d+`, `nodes = ([5-9]|\d\d)`},
 		"error":      {check((*testing.T).Error), nil, 1, `-rapid.seed=\d+`, `nodes = ([5-9]|\d\d)`},
 		"skip":       {check((*testing.T).Skip), []string{"-test.v"}, 0, "SKIP", ""},
-		"nothing":    {check((*testing.T).Fatal), []string{"-test.short", "-rapid.checks=4"}, 1, "ran no scenario", ""},
+		"nothing":    {check((*testing.T).Fatal), []string{"-test.short", "-rapid.checks=4"}, 1, "ran no example", ""},
 		"slow":       {slow, []string{"-test.timeout=5s"}, 0, `short after \d+ of 100`, ""},
 		"fuzz_fatal": {fuzz((*testing.T).Fatal), nil, 1, `seed \d: property`, `kind = "crash"`},
 		"fuzz_error": {fuzz((*testing.T).Error), nil, 1, `seed \d: property`, `kind = "crash"`},

@@ -38,7 +38,7 @@ func TestKeptFailuresRunFirst(t *testing.T) {
 		fails           bool
 	}{
 		"bug":      {file: "a.kept.toml", text: twoHops, options: buggy, fails: true, log: "no route"},
-		"fixed":    {file: "a.kept.toml", text: twoHops, log: "OK, passed"},
+		"fixed":    {file: "a.kept.toml", text: twoHops, log: "passed "},
 		"property": {file: "a.kept.toml", text: twoHops, holds: oneHop, fails: true, log: "a.kept.toml fails: property: too far"},
 		"vacuous":  {file: "a.kept.toml", text: twoHops + "history = { model = 'kv' }", fails: true, log: "is vacuous"},
 		"damaged":  {file: "a.kept.toml", text: "[", fails: true, log: "can't be read"},

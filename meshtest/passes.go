@@ -1,24 +1,29 @@
 package meshtest
 
 import (
+	"strings"
+
 	"pgregory.net/rapid"
 
+	"meshsim/internal/text/human"
 	"meshsim/internal/text/termtext"
 	"meshsim/scenarios"
 	"meshsim/scenarios/run"
 	"meshsim/scenarios/run/tally"
+	"meshsim/scenarios/schema"
 )
 
 // passes sums up the examples of a search that did not fail.
 type passes struct {
-	warnings tally.Warnings
-	verdicts tally.Tally
-	activity tally.Activity
-	fixed    fixedEntries
-	unknown  *trial // of verdicts.Example
-	examples int
-	faulty   int    // the examples with faults
-	probed   *trial // the longest run that asked the user's code for routes
+	warnings  tally.Warnings
+	verdicts  tally.Tally
+	activity  tally.Activity
+	fixed     fixedEntries
+	unknown   *trial // of verdicts.Example
+	examples  int
+	faulty    int    // the examples with faults
+	mostNodes int    // in the examples that list their own links
+	probed    *trial // the longest run that asked the user's code for routes
 }
 
 var noPairToCheck = tally.Gap{Check: "the promise", Note: "it applies to no pair of nodes", Unexercised: true}
@@ -28,6 +33,9 @@ func (p *passes) add(tried *trial, lacksPairs bool) {
 	p.examples++
 	if len(tried.scenario.Faults) > 0 {
 		p.faulty++
+	}
+	if drawn, ok := tried.scenario.Topology.Kind.(schema.OwnLinks); ok {
+		p.mostNodes = max(p.mostNodes, int(drawn.Nodes))
 	}
 	r := tried.result
 	if run.Probed(r) && (p.probed == nil || r.Events > p.probed.result.Events) {
@@ -60,8 +68,8 @@ func (p *passes) conclude(t rapid.TB) {
 	t.Helper()
 	if text := termtext.Escape(p.verdicts.Describe()); p.verdicts.Verdict() == scenarios.Vacuous {
 		t.Errorf("%s", text)
-	} else if text != "" {
-		t.Log(text)
+	} else {
+		t.Log(strings.TrimSuffix("passed "+human.PlainPlural(p.examples, "scenario", "scenarios")+"; "+text, "; "))
 	}
 	for _, idle := range p.activity.Idle() {
 		if p.fixed[idle.Key] != nil {

@@ -3,6 +3,7 @@ package meshtest
 import (
 	"cmp"
 	"fmt"
+	"math"
 	"slices"
 	"strings"
 	"time"
@@ -12,6 +13,7 @@ import (
 	"meshsim/fuzz/nemesis"
 	"meshsim/netmodel/graph"
 	"meshsim/scenarios"
+	"meshsim/scenarios/edit"
 	"meshsim/scenarios/gen"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
@@ -25,24 +27,44 @@ type aftermath struct {
 	recovered time.Duration // from then on, routing must work
 }
 
-// withFaults completes a draft with generated faults. None begins before Recovery, so a restarted node has had
-// a longer uptime than it gets to recover. Some last twice that long, so timeouts expire.
-func (p Promise) withFaults(t *rapid.T, o scenarios.Options, d draft) (*schema.Scenario, rebuilder) {
-	begins := p.Recovery
+// extreme takes one dimension of an example much further than random ones do.
+type extreme struct {
+	schedule nemesis.Schedule // nil: no faults, since a permanent one could remove what is extreme
+	wayOut   string
+}
+
+var (
+	extremeFaults = []extreme{
+		{nemesis.LongOutage, `if your design gives up on a silent peer, leave "partition_twoway" out of fuzz.kinds`},
+		{nemesis.ManyRestarts, `if your design limits restarts, leave "crash_lose_state" out of fuzz.kinds`},
+		{nemesis.ManyFlaps, `if your design damps flaps, leave "link_down" out of fuzz.kinds`},
+	}
+	hub = extreme{wayOut: "if your design limits the neighbours of a node, set Promise.Neighbours"}
+)
+
+// withFaults completes a draft with generated faults, or with those of x unless that is nil. None begins before Recovery,
+// so a restarted node has had a longer uptime than it gets to recover. Some last twice that long, so timeouts expire.
+func (p Promise) withFaults(t *rapid.T, o scenarios.Options, d draft, x *extreme) example {
+	begins, span := p.Recovery, 4*p.Recovery
 	if m, err := topology.New(d.Scenario); err == nil && len(m.Nodes) <= smallMesh && gen.Uniform(t, 8, "uptime") == 7 {
 		begins *= 10 // counters grow, and unused state expires
+	}
+	var drawn example
+	if x != nil {
+		drawn.wayOut = x.wayOut
+		span = nemesis.Repetitions * p.Recovery / 2
 	}
 	d.Fuzz = new(*cmp.Or(d.Fuzz, &schema.Fuzz{})) // Configure may share its table between examples
 	if len(d.Fuzz.Kinds) == 0 {
 		d.Fuzz.Kinds = []string{"default", "permanent_crash", "permanent_cut"}
 	}
 	d.Measure.Warmup = begins
-	d.Fuzz.HealBy = begins + 4*p.Recovery
+	d.Fuzz.HealBy = begins + span
 	d.Duration = d.Fuzz.HealBy + p.Recovery
 
-	faulty := generateFaults(t, withCode(d.Scenario, o))
+	faulty := generateFaults(t, withCode(d.Scenario, o), x)
 	d.AllowWarnings = faulty.AllowWarnings
-	rebuild := func(faults []schema.Fault) *schema.Scenario {
+	drawn.rebuild = func(faults []schema.Fault) *schema.Scenario {
 		s := d.Clone()
 		s.Faults = faults
 		s.Fuzz.HealBy = max(begins, s.Duration-s.QuietTime())
@@ -54,18 +76,22 @@ func (p Promise) withFaults(t *rapid.T, o scenarios.Options, d draft) (*schema.S
 		d.finish(s, a)
 		return s
 	}
-	return rebuild(faulty.Faults), rebuild
+	drawn.Scenario = drawn.rebuild(faulty.Faults)
+	return drawn
 }
 
 // generateFaults returns a copy of the scenario with the faults of one schedule, or now and then with none.
-func generateFaults(t *rapid.T, s *schema.Scenario) *schema.Scenario {
+func generateFaults(t *rapid.T, s *schema.Scenario, x *extreme) *schema.Scenario {
 	s = s.Clone()
 	s.Expects = nil // they may name faults that don't exist yet, and the generator adds none to an invalid scenario
 	g, err := nemesis.NewGenerator(s)
 	if err != nil {
 		t.Fatalf("meshtest: can't generate faults: %v", err)
 	}
-	if gen.Uniform(t, 16, "has faults") == 0 {
+	if x != nil && x.schedule != nil {
+		return cmp.Or(x.schedule(g, nemesis.Hints{}), s)
+	}
+	if x != nil || gen.Uniform(t, 16, "has faults") == 0 {
 		return s
 	}
 	g.Routing.IsCustom = true // whatever the strategy is called, the promise is to route around a cut
@@ -94,21 +120,22 @@ func remains(s *schema.Scenario, paths Paths) (*scenarios.Mesh, *graph.Graph) {
 // removeFaults removes the faults that the smallest failure doesn't need, and reports whether it has tried all.
 // It tries many at once first, because a storm has hundreds.
 func (c *check) removeFaults(stop func() bool) (isMinimal bool) {
-	runs := 0
-	for size := len(c.smallest.scenario.Faults); size > 0; {
-		before := len(c.smallest.scenario.Faults)
-		for end := before; end > 0; end -= size {
-			if runs == attempts || stop() {
+	runs := attempts
+	if c.example.wayOut != "" { // an extreme run is long, and may need hundreds of faults
+		runs /= 10
+	}
+	count := func() int { return len(c.smallest.scenario.Faults) }
+	for before := math.MaxInt; count() < before; { // one removal may allow another
+		before = count()
+		for from, to := range edit.Chunks(count) {
+			if runs == 0 || stop() {
 				return false
 			}
-			runs++
-			fewer := slices.Delete(slices.Clone(c.smallest.scenario.Faults), max(0, end-size), end)
-			if tried := c.runUntil(stop, c.addCode(c.rebuild(fewer)), c.options); tried.signature == c.smallest.signature {
+			runs--
+			fewer := slices.Delete(slices.Clone(c.smallest.scenario.Faults), from, to)
+			if tried := c.runUntil(stop, c.addCode(c.example.rebuild(fewer)), c.options); tried.signature == c.smallest.signature {
 				c.smallest = tried
 			}
-		}
-		if size > 1 || len(c.smallest.scenario.Faults) == before { // one removal may allow another
-			size /= 2
 		}
 	}
 	return true

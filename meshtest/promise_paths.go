@@ -1,7 +1,6 @@
 package meshtest
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
 	"strings"
@@ -53,14 +52,18 @@ func (j *pathJudge) bestRoute(from, to sim.NodeID) (best graph.Route, isConnecte
 	return j.graph.Route(int(from), int(to))
 }
 
-// judgeCarried judges a message that travelled inside other envelopes, so that only the number of its hops is known.
-func (j *pathJudge) judgeCarried(e *trace.Event, promisesPath bool) {
-	limit := effective.MaxHops(j.scenario)
-	for _, flow := range j.scenario.Traffic {
-		if flow.Name == e.Flow.Name {
-			limit = cmp.Or(flow.MaxHops, limit)
+func hopLimitOf(s *schema.Scenario, flow string) int64 {
+	for _, entry := range s.Traffic {
+		if entry.Name == flow && entry.MaxHops > 0 {
+			return entry.MaxHops
 		}
 	}
+	return effective.MaxHops(s)
+}
+
+// judgeCarried judges a message that travelled inside other envelopes, so that only the number of its hops is known.
+func (j *pathJudge) judgeCarried(e *trace.Event, promisesPath bool) {
+	limit := hopLimitOf(j.scenario, e.Flow.Name)
 	best, isConnected := j.bestRoute(e.Peer, e.Node)
 	crossed := fmt.Sprintf("the message from %s to %s crossed %d links", j.mesh.NameOf(e.Peer), j.mesh.NameOf(e.Node), e.SegmentHops)
 	switch {

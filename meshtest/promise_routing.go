@@ -19,7 +19,7 @@ import (
 // a route on demand, it has half of Recovery plus a second.
 func CheckRouting(t rapid.TB, o scenarios.Options, p Promise) {
 	t.Helper()
-	p = p.withDefaults()
+	p = p.withDefaults(t)
 	p.check(t, o, clause{needsPairs: true}, func(t *rapid.T, g gen.Graph) draft {
 		s := p.scenario(t, "routing", g)
 		s.Routing.MaxHops = mesh.MaxHopLimit
@@ -33,9 +33,10 @@ func CheckRouting(t rapid.TB, o scenarios.Options, p Promise) {
 // CheckHopLimit tests that no message is ever forwarded beyond its hop limit, and that after Recovery,
 // the limit stops none too early. With AnyPath, a message may rightly take a detour that is too long,
 // so the latter is tested only on meshes that have no such detour.
+// Broadcasts must reach their limit on meshes without cycles or loss, if any node relays them.
 func CheckHopLimit(t rapid.TB, o scenarios.Options, p Promise) {
 	t.Helper()
-	p = p.withDefaults()
+	p = p.withDefaults(t)
 	p.check(t, o, clause{}, func(t *rapid.T, g gen.Graph) draft {
 		if !rapid.Bool().Draw(t, "cycles") {
 			g.Pairs = g.Pairs[:g.Nodes-1] // the spanning tree
@@ -52,6 +53,9 @@ func CheckHopLimit(t rapid.TB, o scenarios.Options, p Promise) {
 			s.Traffic = append(s.Traffic, p.chatter("broadcasts", schema.Target{How: schema.ToAll}, p.Recovery, a))
 			if p.Paths != AnyPath || !mayHaveDetour(a.graph, limit) {
 				p.addProbes(s, a, limit, "nodes within the hop limit reach each other")
+			}
+			if len(g.Pairs) < g.Nodes {
+				p.addBroadcastProbes(s, a)
 			}
 			if isLimitOfFlows {
 				moveLimitToFlows(s)

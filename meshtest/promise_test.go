@@ -92,9 +92,9 @@ func TestPromisesFindPlantedBugs(t *testing.T) {
 	)
 	slowTimeout := meshtest.Promise{Configure: func(s *scenarios.Scenario) { s.Routing.Dead = 24 * time.Hour }}
 	defaultLimit := flooderWith(func(env world.NodeEnv, e *mesh.Envelope) int { return env.HopLimit(&mesh.Envelope{Origin: e.Origin}) })
-	trustsNobody := ruleWith(trust.Probing, trust.Trusted)
-	neverBlocks := ruleWith(trust.Probing, trust.Blocked)
-	blocksEverybody := ruleWith(trust.Blocked, trust.Probing)
+	blocksEverybody := meshtest.Promise{Configure: func(s *scenarios.Scenario) {
+		s.Actions = []schema.Action{{At: time.Second, Node: "n0", Kind: schema.Block{Peer: "n1"}}}
+	}}
 	for name, c := range map[string]struct {
 		check   promiseCheck
 		options scenarios.Options
@@ -108,15 +108,14 @@ func TestPromisesFindPlantedBugs(t *testing.T) {
 		"map order":       {meshtest.CheckRouting, pathVectorWith("maporder"), meshtest.Promise{}, "two runs"},
 		"longer path": {meshtest.CheckRouting, scenarios.Options{}, meshtest.Promise{Paths: meshtest.FewestHops},
 			`fewest hops, but the probe from n\d+ to n\d+ took n\d+→.* instead of n`},
+		"longer path of custom nodes": {meshtest.CheckRouting, limitPlus(0), meshtest.Promise{Paths: meshtest.FewestHops}, "fewest hops"},
 
 		"ignored limit":         {meshtest.CheckHopLimit, limitPlus(255), meshtest.Promise{}, tooFar},
 		"limit too high":        {meshtest.CheckHopLimit, limitPlus(+1), meshtest.Promise{}, tooFar},
 		"ignored limit of flow": {meshtest.CheckHopLimit, defaultLimit, meshtest.Promise{}, tooFar},
 		"limit too low":         {meshtest.CheckHopLimit, limitPlus(-1), meshtest.Promise{}, "fails: nodes within the hop limit reach each other"},
 
-		"trusts nobody": {meshtest.CheckConvergence, trustsNobody, meshtest.Promise{}, `(?s)fails: connected honest nodes trust each other.*trust\('n\d', 'n\d'\)`},
-		"never blocks":  {meshtest.CheckConvergence, neverBlocks, meshtest.Promise{}, `(?s)fails: connected honest nodes block the liar.*trust\('n\d', 'n\d'\)`},
-		"blocks everybody": {meshtest.CheckConvergence, blocksEverybody, meshtest.Promise{},
+		"blocks everybody": {meshtest.CheckConvergence, scenarios.Options{}, blocksEverybody,
 			`(?s)fails: honest nodes never block each other.*n\d rates n\d`},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -124,7 +123,20 @@ func TestPromisesFindPlantedBugs(t *testing.T) {
 			require.True(t, r.failed, r.log.String())
 			assert.Regexp(t, c.log, r.log.String())
 			assert.Contains(t, r.log.String(), "wrote testdata/recorded/")
+			assert.NotContains(t, r.log.String(), "suspect the property")
 		})
+	}
+}
+
+func TestRulesThatFailAsAWholeAreFound(t *testing.T) {
+	setFlag(t, "rapid.checks", "100")
+	setFlag(t, "rapid.shrinktime", "0s")
+	for log, o := range map[string]scenarios.Options{
+		"5 new truths earn":        ruleWith(trust.Probing, trust.Trusted),
+		"10 new lies block a peer": ruleWith(trust.Probing, trust.Blocked),
+		"the peer is blocked, with Truths 0|honest nodes never block each other": ruleWith(trust.Blocked, trust.Probing),
+	} {
+		assert.Regexp(t, log, try(t, func(r *recorder) { meshtest.CheckConvergence(r, o, meshtest.Promise{}) }).log.String())
 	}
 }
 
@@ -151,15 +163,15 @@ func TestPromisesReachTheirLargestMesh(t *testing.T) {
 	setFlag(t, "rapid.checks", "1")
 	for _, check := range []promiseCheck{meshtest.CheckRouting, meshtest.CheckHopLimit, meshtest.CheckConvergence} {
 		var most int64
-		check(t, scenarios.Options{}, meshtest.Promise{Nodes: 7, Configure: func(s *scenarios.Scenario) {
-			most = max(most, s.Topology.Kind.(schema.OwnLinks).Nodes)
-		}})
+		check(t, scenarios.Options{}, withoutExtremes(meshtest.Promise{Nodes: 7, Configure: func(s *scenarios.Scenario) {
+			most = max(most, nodesOf(s))
+		}}))
 		assert.EqualValues(t, 7, most)
 	}
 }
 
 func TestInvalidPromisesFail(t *testing.T) {
-	for _, p := range []meshtest.Promise{{Nodes: 2}, {Recovery: 30}, {Paths: 3}, {Lies: -1}} {
+	for _, p := range []meshtest.Promise{{Nodes: 2}, {Recovery: 30}, {Paths: 3}, {Lies: -1}, {Neighbours: 2}} {
 		r := try(t, func(r *recorder) { meshtest.CheckRouting(r, scenarios.Options{}, p) })
 		assert.Contains(t, r.log.String(), "invalid promise")
 	}

@@ -24,11 +24,16 @@ const (
 // lies, and that they never block each other. Three minutes after routing has recovered, every node states
 // Truths new facts, and the liar tells Lies lies, one a second. The check is a minute later. Nodes includes the liar.
 //
-// It finds rules that fail as a whole. For the details of a rule, use [CheckTrust].
+// Beyond the liar's neighbour, a block is required only if that neighbour can prove the lies.
+//
+// With Options.NewTrust, it first tests the model without a network, as [CheckTrust] does. It checks Truths and Lies,
+// with handshakes and other events between the statements, and the laws that have no exceptions. Promise.Rule adds the others.
 func CheckConvergence(t rapid.TB, o scenarios.Options, p Promise) {
 	t.Helper()
-	p = p.withDefaults()
-	p.check(t, o, clause{extraNodes: 1, needsPairs: true}, func(t *rapid.T, g gen.Graph) draft {
+	p = p.withDefaults(t)
+	judges := p.judgesOf(o)
+	proofsConvince := p.proofsConvince(judges)
+	p.check(t, o, clause{extraNodes: 1, needsPairs: true, first: p.ruleRounds(t, judges)}, func(t *rapid.T, g gen.Graph) draft {
 		liar := schema.NodeSet{IDs: []string{gen.ID(g.Nodes)}}
 		neighbour := gen.Uniform(t, g.Nodes, "the liar's neighbour") // its only one, because a policy need not avoid blocked relays
 		s := p.scenario(t, "trust", gen.Graph{Nodes: g.Nodes + 1, Pairs: append(g.Pairs, [2]int{neighbour, g.Nodes})})
@@ -50,7 +55,12 @@ func CheckConvergence(t rapid.TB, o scenarios.Options, p Promise) {
 			addStatements(s, "truth", honest, p.Truths, repaired, time.Second)
 			addStatements(s, "lie", liar, p.Lies, repaired, time.Second)
 			s.Duration = repaired + time.Duration(max(p.Truths, p.Lies))*time.Second + spreadTime
-			s.Expects = append(s.Expects, trustExpectations(s, a, liar.IDs[0], gen.ID(neighbour))...)
+			witness := gen.ID(neighbour)
+			// After a restart, a stored rule blocks the liar again without a proof to pass on.
+			if proofsConvince && effective.Proofs(s) && !losesState(s, witness) {
+				witness = ""
+			}
+			s.Expects = append(s.Expects, trustExpectations(a, liar.IDs[0], witness)...)
 		}}
 	})
 }
@@ -67,7 +77,8 @@ func addStatements(s *schema.Scenario, domain string, from schema.NodeSet, facts
 }
 
 // trustExpectations states the promise for the nodes that remain connected.
-func trustExpectations(s *schema.Scenario, a aftermath, liar, neighbour string) (all []schema.Expect) {
+// If only one node can have evidence against the liar, that is the witness. Its block keeps further lies from the others.
+func trustExpectations(a aftermath, liar, witness string) (all []schema.Expect) {
 	var trusting, blocking []string
 	for _, part := range a.graph.Components() {
 		var honest []string
@@ -89,9 +100,8 @@ func trustExpectations(s *schema.Scenario, a aftermath, liar, neighbour string) 
 			schema.Expect{Name: "connected honest nodes trust each other", AtEnd: strings.Join(trusting, " and ")})
 	}
 	if len(blocking) > 0 {
-		// After a restart, a stored rule blocks the liar again without a proof to pass on, so the others may never hear of it.
-		if losesState(s, neighbour) {
-			blocking = []string{neighbour}
+		if witness != "" {
+			blocking = []string{witness}
 		}
 		condition := fmt.Sprintf("all(%s, trust(#, '%s') == 'blocked')", listOf(blocking), liar)
 		all = append(all, schema.Expect{Name: "connected honest nodes block the liar", AtEnd: condition})

@@ -61,14 +61,18 @@ func TestShrinkingKeepsTheFirstFailureAndSavesItFirst(t *testing.T) {
 	}
 }
 
-type overdue struct{ *recorder }
+// overdue is a test whose deadline passes with its first run.
+type overdue struct {
+	*recorder
+	runs *int
+}
 
-func (overdue) Deadline() (time.Time, bool) { return time.Unix(1, 0), true }
+func (t overdue) Deadline() (time.Time, bool) { return time.Unix(1, 0), *t.runs > 0 }
 
 func TestShrinkingEndsAtTheDeadline(t *testing.T) {
 	runs := 0
 	r := try(t, func(r *recorder) {
-		meshtest.Check(overdue{r}, scenarios.Options{}, drawLine, func(*scenarios.Result) error {
+		meshtest.Check(overdue{r, &runs}, scenarios.Options{}, drawLine, func(*scenarios.Result) error {
 			runs++
 			return errors.New("never true")
 		})

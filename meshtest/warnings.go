@@ -24,7 +24,7 @@ func printWarnings(t TestingT, all tally.Warnings, o scenarios.Options) {
 	}
 	for _, w := range all {
 		isHandledByTest := w.Source == run.FromCode && o.OnNote != nil
-		isHidden := w.Allowed && !isVerbose()
+		isHidden := w.Allowed && !isFlagOn("test.v")
 		if isHidden || isHandledByTest {
 			continue
 		}
@@ -42,8 +42,8 @@ func withoutPrintedNotes(o scenarios.Options) scenarios.Options {
 	return o
 }
 
-// isVerbose is like testing.Verbose, but doesn't panic outside a test binary.
-func isVerbose() bool {
-	verbose := flag.Lookup("test.v")
-	return verbose != nil && verbose.Value.String() != "false"
+// isFlagOn reports whether a boolean flag exists and is set. Unlike testing.Verbose, it doesn't panic outside a test binary.
+func isFlagOn(name string) bool {
+	f := flag.Lookup(name)
+	return f != nil && f.Value.String() != "false"
 }

@@ -49,7 +49,7 @@ func TestWindowOfOne(t *testing.T) {
 	start := p.now
 	p.keepQueueFull(1000, start.Add(1000*108*ms))
 	require.Len(t, p.sides[1].read, 1000)
-	assert.Equal(t, 74_074, 1000*8000*int(time.Second)/int(p.now.Sub(start)))
+	assert.EqualValues(t, 74_074, 1000*8000*time.Second/p.now.Sub(start))
 }
 
 // TestThroughput: a link without loss is fully used: within 2 % of its bandwidth, minus

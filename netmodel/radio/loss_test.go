@@ -31,7 +31,7 @@ func TestRangeInvertsPathLoss(t *testing.T) {
 	}
 	assert.Equal(t, p.At1m, p.At(0))
 	assert.Negative(t, p.Range(p.At1m-1))
-	assert.EqualValues(t, mobility.MaxCoordinate, p.Range(1000*DB))
+	assert.EqualValues(t, int64(mobility.MaxCoordinate), p.Range(1000*DB))
 }
 
 func TestShadowIsNormalAndClamped(t *testing.T) {

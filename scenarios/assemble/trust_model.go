@@ -49,12 +49,7 @@ func (b *Builder) customModels(env world.NodeEnv) (own trust.Model, blank func()
 	}, nil
 }
 
-func (b *Builder) scenarioModel() trust.Model {
-	if b.Scenario.Trust.Model == "beta" {
-		return effective.Beta(b.Scenario)
-	}
-	return trust.StateMachine{}
-}
+func (b *Builder) scenarioModel() trust.Model { return effective.TrustModel(b.Scenario) }
 
 // trialModel returns a new model on which a node with a custom model tries a proof.
 func (b *Builder) trialModel(env world.NodeEnv) (trust.Model, error) {

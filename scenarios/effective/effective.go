@@ -57,6 +57,14 @@ func ClockSpread(s *schema.Scenario) time.Duration {
 // isOn returns the value of a key that is true by default.
 func isOn(key *bool) bool { return key == nil || *key }
 
+// TrustModel returns a blank model of the kind that trust.model names.
+func TrustModel(s *schema.Scenario) trust.Model {
+	if s.Trust.Model == "beta" {
+		return Beta(s)
+	}
+	return trust.StateMachine{}
+}
+
 // Beta returns a new Beta model with a scenario's parameters, or their defaults.
 func Beta(s *schema.Scenario) *trust.Beta {
 	beta := &trust.Beta{Threshold: sim.Percent(65), Forgetting: sim.Percent(5), Tolerance: int(cmp.Or(s.Trust.Tolerance, 4))}

@@ -49,6 +49,15 @@ func Long(nodes int) *rapid.Generator[Graph] {
 	})
 }
 
+// Star returns the graph in which n0 is linked to all other nodes.
+func Star(nodes int) Graph {
+	g := Graph{Nodes: nodes}
+	for leaf := 1; leaf < nodes; leaf++ {
+		g.Pairs = append(g.Pairs, [2]int{0, leaf})
+	}
+	return g
+}
+
 func connected(nodes func(*rapid.T) int) *rapid.Generator[Graph] {
 	return rapid.Custom(func(t *rapid.T) Graph {
 		testcache.DependOnRapid()

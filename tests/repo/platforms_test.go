@@ -10,6 +10,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	"golang.org/x/tools/go/packages"
 
@@ -17,15 +18,15 @@ import (
 )
 
 // A type check takes a tenth of the time of a build, which compiles every dependency.
-func TestCommandCompilesForOtherPlatforms(t *testing.T) {
+func TestPackagesCompileForOtherPlatforms(t *testing.T) {
 	testsize.FullOnly(t)
-	platforms := testsize.Pick([]string{"GOOS=windows GOARCH=386"}, []string{"GOOS=windows", "GOOS=darwin", "GOARCH=386"})
+	platforms := testsize.Pick([]string{"GOOS=windows GOARCH=386"}, []string{"GOOS=windows", "GOOS=darwin", "GOARCH=386", "GOARCH=arm"})
 	for _, platform := range platforms {
 		t.Run(platform, func(t *testing.T) {
-			loaded := loadPackages(t, strings.Fields(platform+" CGO_ENABLED=0"), "./cmd/meshsim/...", "./scenarios/program/...")
+			loaded := loadPackages(t, strings.Fields(platform+" CGO_ENABLED=0"), "./...")
 			packages.Visit(loaded, nil, func(pkg *packages.Package) {
 				if strings.HasPrefix(pkg.PkgPath, "meshsim/") {
-					require.Empty(t, pkg.Errors, pkg.ID)
+					assert.Empty(t, pkg.Errors, pkg.ID)
 				}
 			})
 		})
@@ -53,7 +54,7 @@ func loadPackages(t *testing.T, env []string, patterns ...string) []*packages.Pa
 	require.NoError(t, err)
 	loaded = slices.DeleteFunc(loaded, func(pkg *packages.Package) bool { return strings.HasSuffix(pkg.ID, ".test") }) // generated
 	for _, pkg := range loaded {
-		require.Empty(t, pkg.Errors, pkg.ID)
+		assert.Empty(t, pkg.Errors, pkg.ID)
 	}
 	return loaded
 }

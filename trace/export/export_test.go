@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"errors"
 	"io"
+	"math"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -104,7 +105,7 @@ func TestCopy(t *testing.T) {
 	assert.Equal(t, n, rows)
 	assert.ErrorIs(t, err, errFull)
 	asked := 0
-	rows, err = copied(&stream{sampleRun(), 1 << 40, io.EOF}, func() bool { asked++; return asked < 3 })
+	rows, err = copied(&stream{sampleRun(), math.MaxInt, io.EOF}, func() bool { asked++; return asked < 3 })
 	assert.Equal(t, 3*copyBatch, rows)
 	assert.NoError(t, err)
 }

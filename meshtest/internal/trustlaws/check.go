@@ -7,7 +7,6 @@ import (
 	"math/rand/v2"
 	"slices"
 
-	"meshsim/scenarios/world"
 	"meshsim/trust"
 )
 
@@ -22,7 +21,9 @@ type Rule struct {
 // Check tests one model against one rule.
 type Check struct {
 	Rule
-	newModel     func(world.NodeEnv) (trust.Model, error)
+	Judge
+	*roles
+	counts       *Counts             // nil unless they are the promise
 	evidence     [2][]trust.Evidence // reused by the two nodes' records
 	promiseBinds bool
 }
@@ -30,19 +31,22 @@ type Check struct {
 const historiesPerSearch = 5
 
 // New returns a check. It fails if the rule names an unknown law, or if the models share their records.
-func New(rule Rule, newModel func(world.NodeEnv) (trust.Model, error)) (*Check, error) {
+func New(rule Rule, judge Judge) (*Check, error) {
 	for _, name := range rule.Except {
 		if !slices.Contains(optionalLaws, law(name)) {
 			return nil, fmt.Errorf("TrustRule.Except can't have %q; allowed: %q", name, optionalLaws)
 		}
 	}
-	c := &Check{Rule: rule, newModel: newModel}
+	c := &Check{Rule: rule, Judge: judge, roles: rolesIn(judge.Env)}
 	if c.sharesRecords() {
 		return nil, errors.New("three new models judge one history differently; " +
 			"the rule must be deterministic, and each call of NewTrust must return independent records")
 	}
 	return c, nil
 }
+
+// with returns a check of the same model against another rule.
+func (c *Check) with(rule Rule) *Check { return &Check{Rule: rule, Judge: c.Judge, roles: c.roles} }
 
 // PromiseBinds reports whether the promise would have rejected some level in the searches so far.
 func (c *Check) PromiseBinds() bool { return c.promiseBinds }
@@ -55,7 +59,7 @@ func (c *Check) keeps(l law) bool {
 // sharesRecords is tested first, because shared records would break every other law in confusing ways.
 func (c *Check) sharesRecords() bool {
 	h := history{loops: []loop{{1, []step{{act: actTruth, times: 3}, {act: actLie, times: manyLies}}}}}
-	blind := &Check{Rule: Rule{Except: []string{string(lawNoBlock), string(lawNoTrust)}}, newModel: c.newModel}
+	blind := c.with(Rule{Except: []string{string(lawNoBlock), string(lawNoTrust)}})
 	first := blind.play(h, alone)
 	if first.breach != nil {
 		return false
@@ -72,22 +76,26 @@ func (c *Check) sharesRecords() bool {
 func (c *Check) Search(seed uint64) string {
 	r := rand.New(rand.NewPCG(seed, 0))
 	for range historiesPerSearch {
-		h := c.towardsEdge(r, c.generate(r))
+		h := c.generate(r)
+		if c.counts != nil {
+			h = c.counts.adapt(r, h)
+		}
+		h = c.towardsEdge(r, h)
 		if r.IntN(historiesPerLongBurst) == 0 {
 			h = h.withLongBurst(r)
 		}
 		// The number of lies that the peer can still afford reveals its hidden score.
 		ending := []step{{act: actRead, law: lawReads, times: r.IntN(2)}, {act: actLiesToEnd, times: math.MaxInt32}}
 		h.loops = append(h.loops, loop{1, ending})
-		if b := c.judge(h); b != nil {
+		if b := c.breachIn(h); b != nil {
 			return c.report(c.shortest(h, b))
 		}
 	}
 	return ""
 }
 
-// judge ignores a disagreement that vanishes if pauses are slightly longer: that is rounding at a threshold.
-func (c *Check) judge(h history) *breach {
+// breachIn ignores a disagreement that vanishes if pauses are slightly longer: that is rounding at a threshold.
+func (c *Check) breachIn(h history) *breach {
 	b := c.play(h, compared).breach
 	if b == nil || b.law != "" {
 		return b

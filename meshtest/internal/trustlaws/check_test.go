@@ -22,7 +22,7 @@ type newModel func(world.NodeEnv) trust.Model
 
 // firstReport uses fixed seeds.
 func firstReport(rule Rule, create newModel, checks uint64) string {
-	c, err := New(rule, func(env world.NodeEnv) (trust.Model, error) { return create(env), nil })
+	c, err := New(rule, Judge{LargeMesh(), func(env world.NodeEnv) (trust.Model, error) { return create(env), nil }})
 	if err != nil {
 		return err.Error()
 	}

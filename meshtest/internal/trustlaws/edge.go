@@ -36,7 +36,7 @@ type knob struct {
 func (k knob) set(h history, value int) history {
 	h = h.clone()
 	if s := &h.loops[k.loop].steps[k.step]; k.isPause {
-		s.pause = value * second
+		s.pause = int64(value) * second
 	} else {
 		s.times = value
 	}
@@ -48,7 +48,7 @@ func (c *Check) bisect(r *rand.Rand, h history, k knob, isBlocked bool) (edge hi
 	s := h.loops[k.loop].steps[k.step]
 	near, far := s.times, pick(r, []int{0, 0, 20, 130})
 	if k.isPause {
-		near, far = s.pause/second, pick(r, []int{0, hour / second, 24 * hour / second})
+		near, far = int(s.pause/second), pick(r, []int{0, hour / second, 24 * hour / second})
 	}
 	for value := far; ; value = between(near, far) {
 		switch o := c.play(k.set(h, value), alone); {

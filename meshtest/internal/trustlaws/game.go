@@ -61,14 +61,14 @@ func (c *Check) play(h history, how mode) (result outcome) {
 		}
 	}()
 	newMarked := func() *node {
-		n := c.newNode(h, subjects[h.peer], false, time.Duration(h.late)*lateStart)
+		n := c.newNode(h, c.subjects[h.peer], false, time.Duration(h.late)*lateStart)
 		n.now += time.Duration(h.old) * longUptime
 		return n
 	}
 	if how == twins {
 		g.plain = newMarked()
 	} else {
-		g.plain = c.newNode(h, h.plainID(), true, 0)
+		g.plain = c.newNode(h, c.plainID(h), true, 0)
 	}
 	g.plain.record.Evidence = c.evidence[0]
 	if how != alone {

@@ -13,7 +13,7 @@ var (
 	burstLengths   = []int{2, 3, 4, 5, 6, 8, 10, 12, 20, 50, 130, 300, 1100}
 	sizes          = []int{30, 30, 30, 30, 100, 100, 100, 300, 300, 1100}
 	crowdSizes     = []int{20, 70, 300, 1100, 2100}
-	pausesInMillis = []int{1, 100, second, 2 * second, 5 * second, 10 * second, 30 * second, minute, 2 * minute, 5 * minute,
+	pausesInMillis = []int64{1, 100, second, 2 * second, 5 * second, 10 * second, 30 * second, minute, 2 * minute, 5 * minute,
 		10 * minute, 30 * minute, hour, 6 * hour, 24 * hour, 30 * 24 * hour}
 )
 
@@ -31,12 +31,12 @@ func (c *Check) generate(r *rand.Rand) history {
 		return 0
 	}
 	h := history{
-		size: pick(r, sizes), peer: r.IntN(len(subjects)), anchor: flag("", 0.05), polled: flag("", 0.5),
+		size: pick(r, sizes), peer: r.IntN(len(subjectIDs)), anchor: flag("", 0.05), polled: flag("", 0.5),
 		renamed: flag(lawIDs, 0.3), late: flag(lawClock, 0.3), old: flag(lawClock, 0.3),
 	}
 	density := pick(r, []float64{0.05, 0.2, 0.5})
 	extras := slices.DeleteFunc(extraSteps(r), func(step) bool { return r.Float64() > density })
-	pauses := []int{0, 0, pick(r, pausesInMillis), pick(r, pausesInMillis)}[r.IntN(3):]
+	pauses := []int64{0, 0, pick(r, pausesInMillis), pick(r, pausesInMillis)}[r.IntN(3):]
 	domainCount := pick(r, []int{1, 1, 1, len(domains)})
 	if r.IntN(5) == 0 { // voters
 		h.loops = append(h.loops, loop{1, []step{{act: actTruth, law: lawPeers, times: pick(r, burstLengths[:9]), others: fewPeers}}})
@@ -101,15 +101,15 @@ func withOthers(r *rand.Rand, s step) step {
 func busyLoop(r *rand.Rand) loop {
 	times, period := pick(r, []int{4, 10, 30, 100}), pick(r, pausesInMillis[5:])
 	filler := pick(r, []step{{act: actTruth}, {act: actTruth}, {act: actTruthAgain}, {act: actRead, law: lawReads}})
-	filler.times, filler.pause = times, period/times
-	return loop{min(pick(r, roundCounts[4:]), 300/times), []step{filler, {act: actLie, times: 1, pause: period / times}}}
+	filler.times, filler.pause = times, period/int64(times)
+	return loop{min(pick(r, roundCounts[4:]), 300/times), []step{filler, {act: actLie, times: 1, pause: filler.pause}}}
 }
 
 // withLongBurst returns a copy with enough steps in a row to overflow a counter of 16 bits.
 func (h history) withLongBurst(r *rand.Rand) history {
 	burst := step{act: actTruth, times: pick(r, []int{1 << 15, 1 << 16, 1 << 16}) + r.IntN(3)}
 	if r.IntN(4) == 0 {
-		burst.act, burst.pause = pick(r, []*act{actTruthAgain, actLie}), pick(r, []int{0, minute})
+		burst.act, burst.pause = pick(r, []*act{actTruthAgain, actLie}), pick(r, []int64{0, minute})
 	}
 	h.loops = slices.Insert(slices.Clone(h.loops), r.IntN(2), loop{1, []step{{act: actTruth, times: r.IntN(2)}, burst}})
 	return h

@@ -2,7 +2,6 @@ package trustlaws
 
 import (
 	"slices"
-	"sync"
 	"time"
 
 	"meshsim/sim"
@@ -33,9 +32,9 @@ type step struct {
 	act   *act
 	law   law
 	times int
-	pause int // in milliseconds
+	pause int64 // in milliseconds
 
-	first, others int // a range of otherIDs, if the step is about other peers
+	first, others int // a range of roles.others, if the step is about other peers
 	domain        int // an index in domains
 }
 
@@ -68,10 +67,7 @@ var (
 	actJumpBack   = &act{name: "clock jump by -1h", jump: -time.Hour}
 )
 
-var (
-	subjects = []sim.NodeID{1, 0, 10, 12, 64, 128, 256, 300}
-	domains  = []string{"general", "a", "b"}
-)
+var domains = []string{"general", "a", "b"}
 
 const (
 	second = 1000
@@ -80,35 +76,9 @@ const (
 
 	longestStep = 60 * 24 * hour // over all rounds; 32 bits of milliseconds end sooner
 	manyLies    = 1000
-	fewPeers    = 8
 	lateStart   = 520 * 7 * 24 * time.Hour // whole weeks keep a rule's periods aligned
 	longUptime  = 10 * 7 * 24 * time.Hour
-	firstVoter  = 3000 // higher ids only confirm, warn and relay
-	nodeCount   = 3100
 )
-
-var othersOf = sync.OnceValue(func() map[sim.NodeID][]sim.NodeID {
-	all := map[sim.NodeID][]sim.NodeID{}
-	for _, id := range subjects {
-		all[id] = otherIDs(id)
-	}
-	return all
-})
-
-// otherIDs lists the other peers. Those with similar ids come first.
-func otherIDs(subject sim.NodeID) (ids []sim.NodeID) {
-	similar := []sim.NodeID{subject / 10, subject * 10, subject + 1, subject + 256, subject - 1, subject + 64, subject % 64, subject + 1024}
-	for id := range sim.NodeID(firstVoter) {
-		similar = append(similar, id)
-	}
-	seen := map[sim.NodeID]bool{subject: true}
-	for _, id := range similar {
-		if id >= 0 && id < firstVoter && !seen[id] {
-			seen[id], ids = true, append(ids, id)
-		}
-	}
-	return ids
-}
 
 // bounded returns a copy whose steps are neither too long nor too costly.
 func (h history) bounded() history {
@@ -124,7 +94,7 @@ func (h history) bounded() history {
 				s.times = min(s.times, 2)
 			}
 			s.times = min(s.times, max(h.size/l.rounds/max(s.others/2, 1), 1))
-			if n := l.rounds * s.times; s.pause*n > longestStep {
+			if n := int64(l.rounds * s.times); s.pause*n > longestStep {
 				s.pause = longestStep / n / second * second
 			}
 		}
@@ -140,7 +110,8 @@ func (h history) clone() history {
 	return h
 }
 
-func (h history) plainID() sim.NodeID { return subjects[(h.peer+h.renamed)%len(subjects)] }
+// plainID is the id by which the first node knows the peer.
+func (r *roles) plainID(h history) sim.NodeID { return r.subjects[(h.peer+h.renamed)%len(r.subjects)] }
 
 func (h history) has(matches func(step) bool) bool {
 	return slices.ContainsFunc(h.loops, func(l loop) bool { return slices.ContainsFunc(l.steps, matches) })

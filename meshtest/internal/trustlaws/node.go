@@ -2,24 +2,14 @@ package trustlaws
 
 import (
 	"fmt"
-	"slices"
 	"strconv"
-	"sync"
 	"time"
 
 	"meshsim/clock"
 	"meshsim/mesh"
-	"meshsim/scenarios/world"
 	"meshsim/sim"
 	"meshsim/trust"
 )
-
-var nodeNames = sync.OnceValue(func() (names []string) {
-	for id := range nodeCount {
-		names = append(names, fmt.Sprint("n", id))
-	}
-	return slices.Clip(names)
-})
 
 // node calls a model as a built-in node does, and checks the laws that need no second node.
 type node struct {
@@ -78,7 +68,9 @@ func (n *node) boot(at time.Duration, store *mesh.Store) {
 	defer func(now time.Duration) { n.now = now }(n.now)
 	n.born, n.now, n.store = at, at, store
 	now := func() clock.Time { return clock.Time(n.now) }
-	model, err := n.newModel(world.NodeEnv{Self: nodeCount - 1, Names: nodeNames(), Store: store, Now: now, Monotonic: now})
+	env := n.Env
+	env.Store, env.Now, env.Monotonic = store, now, now
+	model, err := n.NewModel(env)
 	if err != nil || model == nil {
 		panic(breach{law: lawContract, text: fmt.Sprintf("NewTrust returns %v, %v", model, err)})
 	}
@@ -120,7 +112,7 @@ func (n *node) restart() {
 
 // doAll performs a step once for each of its peers.
 func (n *node) doAll(s *step) {
-	for _, id := range othersOf()[n.subject.id][s.first:][:s.others] {
+	for _, id := range n.othersOf(n.subject.id, s.first, s.others) {
 		n.do(s, n.peer(id))
 	}
 	if s.others == 0 {
@@ -150,7 +142,9 @@ func (n *node) do(s *step, p *peerView) {
 			n.show(p, actHandshake.evidence)
 		}
 		if e.By == "warnings" || e.By == "quorum" {
-			e.Voters = n.votersAbout(p)
+			if e.Voters = n.votersAbout(p); e.Voters == nil {
+				return
+			}
 		}
 		if p.complete(&e, domains[s.domain]) {
 			n.show(p, e)

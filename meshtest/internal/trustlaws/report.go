@@ -16,11 +16,11 @@ func (c *Check) report(h history, b *breach) string {
 	for _, l := range broken {
 		names = append(names, strconv.Quote(string(l)))
 	}
-	text := fmt.Sprintf("the rule breaks the law %s. History of n%d", strings.Join(names, " or "), subjects[h.peer])
-	if strings.Contains(h.String(), "  + ") {
+	text := fmt.Sprintf("the rule breaks the law %s. History of n%d", strings.Join(names, " or "), c.subjects[h.peer])
+	if strings.Contains(c.describe(h), "  + ") {
 		text += ", in which the lines marked + shouldn't matter"
 	}
-	text += fmt.Sprintf(":\n%vNow %s", h, b.text)
+	text += fmt.Sprintf(":\n%sNow %s", c.describe(h), b.text)
 	text += "."
 	if b.view != "" {
 		text += fmt.Sprintf("\nDescribe says %q.", b.view)
@@ -65,8 +65,8 @@ func (c *Check) suspects(h history, b *breach) (broken []law) {
 		}
 	}
 	if c.Ignores != nil {
-		attentive := &Check{Rule: Rule{Stored: c.Stored, Except: c.Except}, newModel: c.newModel}
-		add(attentive.judge(h) == nil, lawIgnores)
+		attentive := c.with(Rule{Stored: c.Stored, Except: c.Except})
+		add(attentive.breachIn(h) == nil, lawIgnores)
 	}
 	add(broken == nil, lawTwice)
 	return broken
@@ -75,7 +75,7 @@ func (c *Check) suspects(h history, b *breach) (broken []law) {
 // isDeterministic reports whether two nodes that see the same steps always agree. The order of a map can look like any other fault.
 func (c *Check) isDeterministic(h history) bool {
 	const tries = 30
-	bare := &Check{Rule: Rule{Stored: c.Stored, Except: c.Except}, newModel: c.newModel}
+	bare := c.with(Rule{Stored: c.Stored, Except: c.Except})
 	findings := map[string]bool{} // a broken law ends a game before the nodes can disagree, so compare the games too
 	for range tries {
 		switch b := bare.play(h, twins).breach; {
@@ -90,15 +90,15 @@ func (c *Check) isDeterministic(h history) bool {
 	return len(findings) == 1
 }
 
-// String omits what can't have an effect, and marks with + what only the second node sees.
-func (h history) String() string {
+// describe omits what can't have an effect, and marks with + what only the second node sees.
+func (c *Check) describe(h history) string {
 	var text strings.Builder
 	line := func(on int, mark, format string, args ...any) {
 		if on > 0 {
 			fmt.Fprintf(&text, "  %s %s\n", mark, fmt.Sprintf(format, args...))
 		}
 	}
-	line(h.renamed, "+", "the peer is n%d instead of n%d", subjects[h.peer], h.plainID())
+	line(h.renamed, "+", "the peer is n%d instead of n%d", c.subjects[h.peer], c.plainID(h))
 	line(h.late, "+", "the clock starts ten years later")
 	line(h.old, "+", "the node has been running for ten weeks")
 	line(h.anchor, " ", "the peer is an anchor")
@@ -113,13 +113,13 @@ func (h history) String() string {
 			if s.law != "" {
 				mark = "+"
 			}
-			line(s.times, mark, "%s%s", indent, s.describe(othersOf()[subjects[h.peer]]))
+			line(s.times, mark, "%s%s", indent, s.describe(c.othersOf(c.subjects[h.peer], s.first, s.others)))
 		}
 	}
 	return text.String()
 }
 
-func (s step) describe(ids []sim.NodeID) string {
+func (s step) describe(others []sim.NodeID) string {
 	text := s.act.name
 	if s.times > 1 && s.act != actLiesToEnd {
 		text = fmt.Sprint(s.times, " × ", text)
@@ -127,11 +127,11 @@ func (s step) describe(ids []sim.NodeID) string {
 	if s.domain > 0 {
 		text += " in the domain " + domains[s.domain]
 	}
-	if s.others > 0 {
-		text += fmt.Sprint(" about n", ids[s.first])
+	if len(others) > 0 {
+		text += fmt.Sprint(" about n", others[0])
 	}
-	if s.others > 1 {
-		text += fmt.Sprintf(" and %d more", s.others-1)
+	if len(others) > 1 {
+		text += fmt.Sprintf(" and %d more", len(others)-1)
 	}
 	switch pause := time.Duration(s.pause) * time.Millisecond; {
 	case s.act == actWait:

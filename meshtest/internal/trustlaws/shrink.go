@@ -6,26 +6,45 @@ import (
 	"strings"
 )
 
-// numbers returns all that can shrink, the most effective first. A count of 0 removes its loop or step.
-func (h *history) numbers() []*int {
-	var counts, details []*int
+// lowerNumbers lowers all that can shrink, the most effective first. A count of 0 removes its loop or step.
+func (h *history) lowerNumbers(bisect bool, fails func() bool) {
+	counts := []*int{&h.anchor, &h.renamed, &h.late, &h.old}
+	var pauses []*int64
+	var details []*int
 	for i := range h.loops {
 		counts = append(counts, &h.loops[i].rounds)
 		for j := range h.loops[i].steps {
 			s := &h.loops[i].steps[j]
-			counts, details = append(counts, &s.times), append(details, &s.pause, &s.domain, &s.first)
-			if s.others > 0 {
-				details = append(details, &s.others)
+			counts = append(counts, &s.times)
+			pauses = append(pauses, &s.pause)
+			details = append(details, &s.domain, &s.first, &s.others)
+		}
+	}
+	lowerEach(counts, bisect, fails)
+	lowerEach(pauses, bisect, fails)
+	lowerEach(append(details, &h.peer, &h.polled), bisect, fails)
+}
+
+// lowerEach keeps each lower value that still fails. Without bisect, it tries only 0 and 1.
+func lowerEach[T int | int64](numbers []*T, bisect bool, fails func() bool) {
+	for _, n := range numbers {
+		for low, try := T(-1), T(0); *n-low > 1 && (bisect || low < 1); try = max((low+*n)/2, low+1) {
+			if !bisect {
+				try = low + 1
+			}
+			old := *n
+			*n = try
+			if !fails() {
+				*n, low = old, try
 			}
 		}
 	}
-	return slices.Concat([]*int{&h.anchor, &h.renamed, &h.late, &h.old}, counts, details, []*int{&h.peer, &h.polled})
 }
 
 // shortest shrinks a history, with its loops and without, and returns the one that takes fewer lines.
 func (c *Check) shortest(h history, b *breach) (history, *breach) {
 	h, b = c.shrink(h, b)
-	if flat, why := c.shrink(h.unrolled(), b); strings.Count(flat.String(), "\n") < strings.Count(h.String(), "\n") {
+	if flat, why := c.shrink(h.unrolled(), b); strings.Count(c.describe(flat), "\n") < strings.Count(c.describe(h), "\n") {
 		return flat, why
 	}
 	return h, b
@@ -38,7 +57,7 @@ func (c *Check) shrink(h history, b *breach) (history, *breach) {
 		if !h.isValid() {
 			return false
 		}
-		other := c.judge(h)
+		other := c.breachIn(h)
 		if other == nil || other.law != b.law {
 			return false
 		}
@@ -46,18 +65,7 @@ func (c *Check) shrink(h history, b *breach) (history, *breach) {
 		return true
 	}
 	for before, bisect, passes := "", false, 0; ; passes++ {
-		for _, n := range h.numbers() {
-			for low, try := -1, 0; *n-low > 1 && (bisect || low < 1); try = max((low+*n)/2, low+1) {
-				if !bisect {
-					try = low + 1
-				}
-				old := *n
-				*n = try
-				if !fails(h) {
-					*n, low = old, try
-				}
-			}
-		}
+		h.lowerNumbers(bisect, func() bool { return fails(h) })
 		h = h.compact()
 		for _, simpler := range h.simplifications() {
 			if fails(simpler) {
@@ -66,7 +74,7 @@ func (c *Check) shrink(h history, b *breach) (history, *breach) {
 			}
 		}
 		h = h.compact()
-		now := fmt.Sprint(h.String(), h.peer)
+		now := fmt.Sprint(c.describe(h), h.peer)
 		if now == before && bisect || passes == 100 { // a model that isn't deterministic may never settle
 			return h, b
 		}
@@ -110,7 +118,7 @@ func (h history) simplifications() (all []history) {
 				edit(func(l *loop, s *step) { l.rounds, s.times = 1, s.times*l.rounds })
 			}
 			if s.act != actWait && s.pause > 0 {
-				edit(func(_ *loop, s *step) { *s = step{act: actWait, times: 1, pause: s.times * s.pause} })
+				edit(func(_ *loop, s *step) { *s = step{act: actWait, times: 1, pause: int64(s.times) * s.pause} })
 			}
 			if s.law == lawCrowds && s.others <= fewPeers {
 				edit(func(_ *loop, s *step) { s.law = lawPeers })

@@ -16,17 +16,23 @@ type Vote struct {
 
 // votersAbout returns two peers that confirm, challenge or warn about another. A real node counts only trusted ones,
 // so they first tell truths. The subject has voters of its own, whose records are the same in both nodes.
+// The result is nil if the mesh is too small.
 func (n *node) votersAbout(p *peerView) []sim.NodeID {
-	const pairs, maxTruths = 3, 100
-	first := sim.NodeID(firstVoter + 2*(p.polls%pairs))
+	const maxTruths = 100
+	ofSubject := (len(n.voters) + 2) / 4 * 2
+	candidates := n.voters[:ofSubject]
 	if p != n.subject {
-		first += 2 * pairs
+		candidates = n.voters[ofSubject:]
 	}
+	if len(candidates) == 0 {
+		return nil
+	}
+	voters := slices.Clone(candidates[2*p.polls%len(candidates):][:2])
 	p.polls++
-	voters, truth := []sim.NodeID{first, first + 1}, &step{act: actTruth}
+	truth := &step{act: actTruth}
 	for _, id := range voters {
 		voter := n.peer(id)
-		leastTruths := 1 + 3*int(id-firstVoter)%(2*pairs+1) // their reputations differ
+		leastTruths := 1 + 3*slices.Index(n.voters, id)%7 // their reputations differ
 		for range maxTruths {
 			if voter.level == trust.Trusted && voter.truths >= leastTruths || voter.truths >= maxTruths && voter.authenticated {
 				break
@@ -48,7 +54,7 @@ func (n *node) trustedPeers() (trusted []sim.NodeID) {
 }
 
 func (n *node) fewPeers() []sim.NodeID {
-	return append([]sim.NodeID{n.subject.id}, othersOf()[n.subject.id][:fewPeers]...)
+	return append([]sim.NodeID{n.subject.id}, n.othersOf(n.subject.id, 0, fewPeers)...)
 }
 
 // count returns the voters whose votes count. If shareRelay is set, those with even ids do that.
@@ -57,7 +63,7 @@ func (n *node) count(voters []sim.NodeID, shareRelay bool) []sim.NodeID {
 	for i, id := range voters {
 		votes[i] = trust.Vote{Peer: id, Path: []sim.NodeID{id}}
 		if shareRelay && id%2 == 0 {
-			votes[i].Path = append(votes[i].Path, nodeCount-2)
+			votes[i].Path = append(votes[i].Path, n.relay)
 		}
 	}
 	votes = n.model.Count(votes)
