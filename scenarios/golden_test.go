@@ -11,10 +11,10 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
-	"meshsim/scenarios/edit"
 	"meshsim/scenarios/library"
 	"meshsim/scenarios/load"
 	"meshsim/sim"
+	"meshsim/tests/refpage"
 	"meshsim/tests/scenariotest"
 	"meshsim/tests/testsize"
 )
@@ -156,5 +156,5 @@ func TestRegressions(t *testing.T) {
 func TestReferencePageIsTheTables(t *testing.T) {
 	t.Parallel()
 	const page = "REFERENCE.md"
-	requireGolden(t, page, edit.Reference())
+	requireGolden(t, page, refpage.Text())
 }

@@ -119,7 +119,7 @@ func (r *Report) caseOfFailure(one *Run, own Judgement) *Case {
 			lines = append(lines, check.Text)
 		}
 		c.Message = own.Summary
-		c.Text = join("\n", append(lines, one.damage(), "to repeat it: "+one.Result.Reproduce)...)
+		c.Text = human.Join("\n", append(lines, one.damage(), "to repeat it: "+one.Result.Reproduce)...)
 	case one.Result.Verdict != scenarios.Passed:
 		c.Skipped = true
 		c.Message = one.Result.Untested[0].What

@@ -3,11 +3,11 @@ package suite
 import (
 	"cmp"
 	"fmt"
-	"slices"
 	"strings"
 	"time"
 
 	"meshsim/internal/diagnostic"
+	"meshsim/internal/text/human"
 	"meshsim/scenarios"
 	"meshsim/scenarios/program"
 	"meshsim/scenarios/run"
@@ -75,7 +75,7 @@ func (j *Judgement) addChecks(s *schema.Scenario, r *scenarios.Result) {
 	for i, e := range r.Expectations {
 		what := fmt.Sprintf("found %s at %v", e.Value, time.Duration(e.FoundAt()))
 		if e.Verdict == scenarios.Vacuous {
-			what = join("; ", cmp.Or(e.Value, "never evaluated"), e.Note)
+			what = human.Join("; ", cmp.Or(e.Value, "never evaluated"), e.Note)
 		}
 		j.addCase(report, e.Name, schema.ElementPath("expect", i)+"."+e.Form, e.Expr, e.Verdict, what)
 	}
@@ -165,9 +165,4 @@ func ViolatingEvent(seq uint64) string {
 		return "end of the run"
 	}
 	return fmt.Sprintf("event #%d", seq)
-}
-
-// join joins the parts that are not empty.
-func join(separator string, parts ...string) string {
-	return strings.Join(slices.DeleteFunc(parts, func(s string) bool { return s == "" }), separator)
 }

@@ -19,7 +19,7 @@ import (
 // the same facts in their places. Tables of runs and CI reports have only this list.
 func notesOf(s *schema.Scenario, r *scenarios.Result) (notes []string) {
 	for _, e := range r.Expectations {
-		if note := join("; ", e.Note, tally.DescribeCutOff(e.CutOffPairs)); e.Verdict == scenarios.Passed && note != "" {
+		if note := human.Join("; ", e.Note, tally.DescribeCutOff(e.CutOffPairs)); e.Verdict == scenarios.Passed && note != "" {
 			notes = append(notes, fmt.Sprintf("%q: %s", e.Name, note))
 		}
 	}

@@ -16,36 +16,36 @@ import (
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
 	"meshsim/sim"
-	"meshsim/sim/planted"
+	"meshsim/tests/planted/bugs"
 )
 
 // Some bugs that one of the first drawn scenarios shows are found, made small and
 // explained. All others take the command in ./plants.
 func TestPlantedBugsAreFound(t *testing.T) {
 	t.Parallel()
-	defer func() { planted.Bug = planted.None }()
-	for bug, want := range map[planted.Kind]struct {
+	defer func() { bugs.Bug = bugs.None }()
+	for bug, want := range map[bugs.Kind]struct {
 		seed sim.Seed // the first one
 		by   Signature
 		says string
 	}{
-		planted.FloodBack:        {1, "oracle forwarding", "has no usable next hop"},
-		planted.RttvarOrder:      {1, "oracle segments", "timeout"},
-		planted.LinkDownDelivers: {1, "oracle outages", "delivers a packet while it is down"},
-		planted.DuplicateDraw:    {21, "oracle wires", "plans an arrival"}, // as late as its original
-		planted.MapRange:         {1, "oracle forwarding", "digest "},
+		bugs.FloodBack:        {1, "oracle forwarding", "has no usable next hop"},
+		bugs.RttvarOrder:      {1, "oracle segments", "timeout"},
+		bugs.LinkDownDelivers: {1, "oracle outages", "delivers a packet while it is down"},
+		bugs.DuplicateDraw:    {21, "oracle wires", "plans an arrival"}, // as late as its original
+		bugs.MapRange:         {1, "oracle forwarding", "digest "},
 	} {
-		planted.Bug = bug
+		bugs.Bug = bug
 		r, err := (&Campaign{AllOracles: allOracles, Seed: want.seed, Runs: 40, FailFast: true}).Run()
 		require.NoError(t, err)
 		require.NotEmpty(t, r.Signatures, want.by)
 		first := r.Signatures[0]
 		require.Equal(t, want.by, first.Signature, first.Detail)
-		if bug == planted.FloodBack {
+		if bug == bugs.FloodBack {
 			require.Greater(t, len(nodeIDs(first.first)), 20, "one failure must be large, to test the shrinker")
 		}
 		failing := Failing(first.Signature, nil)
-		if bug == planted.MapRange { // forwarding sees the wrong order first, but a rerun must show it too
+		if bug == bugs.MapRange { // forwarding sees the wrong order first, but a rerun must show it too
 			first.Signature = "oracle same_seed"
 			failing = retried(Failing(first.Signature, nil))
 		}
@@ -57,13 +57,13 @@ func TestPlantedBugsAreFound(t *testing.T) {
 		assert.LessOrEqual(t, len(small.Scenario.Faults), 3, "bug %d", bug)
 		small.Scenario.Record = &schema.Record{Failure: string(first.Signature)}
 		why, ok, err := ExplainOracle(small.Scenario, allOracles, scenarios.Options{})
-		for i := 0; bug == planted.MapRange && errors.Is(err, explain.ErrNothingFailed) && i < 3; i++ { // see retried
+		for i := 0; bug == bugs.MapRange && errors.Is(err, explain.ErrNothingFailed) && i < 3; i++ { // see retried
 			why, ok, err = ExplainOracle(small.Scenario, allOracles, scenarios.Options{})
 		}
 		require.NoError(t, err)
 		require.True(t, ok)
 		assert.Contains(t, why.Answer[0], want.says)
-		if bug != planted.MapRange { // of which two runs more may happen to have the same events
+		if bug != bugs.MapRange { // of which two runs more may happen to have the same events
 			assert.NotEmpty(t, why.Accounts, want.by)
 		}
 	}
@@ -71,8 +71,8 @@ func TestPlantedBugsAreFound(t *testing.T) {
 
 // It isn't parallel, because the active bug is global.
 func TestPlantedBugViolatesAnInvariantWithoutSelfChecks(t *testing.T) {
-	defer func() { planted.Bug = planted.None }()
-	planted.Bug = planted.HopLimit
+	defer func() { bugs.Bug = bugs.None }()
+	bugs.Bug = bugs.HopLimit
 	s := must(load.Bytes([]byte(`duration = "10s"
 topology = { kind = "ring", nodes = 6 }
 routing = { strategy = "shortest_path", max_hops = 4 }
@@ -89,16 +89,16 @@ traffic = [{ from = "n0", to = "n1", rate = "20/s" }]`), "ring.toml"))
 
 // It isn't parallel, because the active bug is global.
 func TestPlantedBugsAreFoundInAPacedRun(t *testing.T) {
-	defer func() { planted.Bug = planted.None }()
+	defer func() { bugs.Bug = bugs.None }()
 	s, err := load.File(os.DirFS("../../tests/testdata/rare"), "reach.toml")
 	require.NoError(t, err)
-	for bug, rule := range map[planted.Kind]string{
-		planted.OneLieConvicts: "[T27]", planted.ForgivenConvicts: "[T27]", planted.EquivocationIgnored: "[T27]", planted.HearsayCited: "[C10]",
+	for bug, rule := range map[bugs.Kind]string{
+		bugs.OneLieConvicts: "[T27]", bugs.ForgivenConvicts: "[T27]", bugs.EquivocationIgnored: "[T27]", bugs.HearsayCited: "[C10]",
 	} {
-		planted.Bug = bug
+		bugs.Bug = bug
 		r, err := (&Campaign{Scenario: (*scenarios.Scenario)(withSampling(s, false)), AllOracles: allOracles, Seed: 1, Runs: 1}).Run()
 		require.NoError(t, err)
-		if name := planted.Names()[bug-1]; assert.NotEmpty(t, r.Signatures, name) {
+		if name := bugs.Names()[bug-1]; assert.NotEmpty(t, r.Signatures, name) {
 			assert.Contains(t, r.Signatures[0].Detail, rule, name)
 		}
 	}

@@ -39,7 +39,7 @@ var scenarioKeys = sync.OnceValue(func() []featureKey {
 func featureKeys(path string, table reflect.Type) (keys []featureKey) {
 	for _, f := range schema.Schemas[table].Fields {
 		k := featureKey{Field: f, path: schema.JoinKey(path, f.Key)}
-		switch t, inner := pointee(f.Type), tableWithin(f.Type); {
+		switch t, inner := pointee(f.Type), schema.TableWithin(f.Type); {
 		case f.Kind:
 			k.kinds = featureKinds(k.path, path, t)
 		case schema.IsFamily(t):

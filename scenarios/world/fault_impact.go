@@ -177,10 +177,7 @@ func impactOfPartition(f netmodel.Partition, graph *forwarding.Graph) Impact {
 
 // Touches reports whether a fault harms a route.
 func (i Impact) Touches(route []sim.NodeID) bool {
-	isUsed := func(l netmodel.Ends) bool {
-		at := slices.Index(route, l.From)
-		return at >= 0 && slices.Contains(route[max(at-1, 0):min(at+2, len(route))], l.To)
-	}
-	isOnRoute := func(n sim.NodeID) bool { return slices.Contains(route, n) }
-	return i.Harm != Harmless && (slices.ContainsFunc(i.Links, isUsed) || slices.ContainsFunc(i.Nodes, isOnRoute))
+	hasNode := func(node sim.NodeID) bool { return slices.Contains(i.Nodes, node) }
+	hasLink := func(from, to sim.NodeID) bool { return slices.Contains(i.Links, netmodel.Ends{From: from, To: to}) }
+	return i.Harm != Harmless && forwarding.IsHit(route, hasNode, hasLink)
 }

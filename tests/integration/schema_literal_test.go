@@ -9,11 +9,11 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"meshsim/scenarios/edit"
 	"meshsim/scenarios/load"
 	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
+	"meshsim/tests/refpage"
 )
 
 // A Go literal, its text and what is read from the text are the same scenario.
@@ -123,7 +123,7 @@ func TestEveryKeyHasADoc(t *testing.T) {
 			assert.True(t, f.Doc != "" || f.Kind, "%v.%s", typ, f.Key)
 		}
 	}
-	page := strings.ToLower(edit.Reference())
+	page := strings.ToLower(refpage.Text())
 	holds := func(text string) bool { return strings.Contains(page, strings.ToLower(text)) }
 	for typ, s := range schema.Schemas {
 		for _, f := range s.Fields {

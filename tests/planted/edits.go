@@ -13,7 +13,7 @@ import (
 
 	"github.com/BurntSushi/toml"
 
-	"meshsim/sim/planted"
+	"meshsim/tests/planted/bugs"
 )
 
 //go:embed edits.toml
@@ -22,8 +22,8 @@ var editsTOML string
 // An edit replaces text that occurs exactly once in a file. In New, $0 stands for Old.
 type edit struct{ File, Old, New string }
 
-// markApplied tells package planted that the build contains the bugs.
-var markApplied = edit{"sim/planted/on.go", "editsApplied = false", "editsApplied = true"}
+// markApplied tells package bugs that the build contains the bugs.
+var markApplied = edit{"tests/planted/bugs/on.go", "editsApplied = false", "editsApplied = true"}
 
 var packageClause = regexp.MustCompile(`(?m)^package \w+$`)
 
@@ -38,7 +38,7 @@ func plant(repo fs.FS, table string) (map[string]string, error) {
 		return nil, fmt.Errorf("edits.toml: %w", err)
 	}
 	var errs []error
-	for i, bug := range planted.Rows() {
+	for i, bug := range bugs.Rows() {
 		e, ok := edits[bug.Name]
 		if !ok {
 			errs = append(errs, fmt.Errorf("edits.toml: %s has no edit", bug.Name))
@@ -46,17 +46,17 @@ func plant(repo fs.FS, table string) (map[string]string, error) {
 		}
 		delete(edits, bug.Name)
 		e.File = path.Join(bug.Package, e.File)
-		e.New = strings.ReplaceAll(e.New, "$active", fmt.Sprintf("(planted.Bug == %d)", i+1)) // Rows omits None
+		e.New = strings.ReplaceAll(e.New, "$active", fmt.Sprintf("(bugs.Bug == %d)", i+1)) // Rows omits None
 		if err := e.apply(repo, files); err != nil {
 			errs = append(errs, fmt.Errorf("edits.toml: %s is stale: %w", bug.Name, err))
 		}
 	}
 	for _, name := range slices.Sorted(maps.Keys(edits)) {
-		errs = append(errs, fmt.Errorf("edits.toml: %s has no row in sim/planted", name))
+		errs = append(errs, fmt.Errorf("edits.toml: %s has no row in tests/planted/bugs", name))
 	}
 	for name, text := range files {
 		if name != markApplied.File {
-			files[name] = packageClause.ReplaceAllString(text, `$0; import "meshsim/sim/planted"`)
+			files[name] = packageClause.ReplaceAllString(text, `$0; import "meshsim/tests/planted/bugs"`)
 		}
 	}
 	return files, errors.Join(errs...)

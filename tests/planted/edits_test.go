@@ -49,7 +49,7 @@ func TestBadEditsAreReported(t *testing.T) {
 
 func TestTagAloneFailsWithAdvice(t *testing.T) {
 	testsize.FullOnly(t)
-	out, err := exec.Command("go", "test", "-vet=off", "-tags=planted", "meshsim/sim/planted").CombinedOutput()
+	out, err := exec.Command("go", "test", "-vet=off", "-tags=planted", "meshsim/tests/planted/bugs").CombinedOutput()
 	require.Error(t, err)
 	assert.Contains(t, string(out), "go run ./tests/planted")
 }

@@ -1,8 +1,8 @@
-// Command planted runs the go command on a version of meshsim that contains the bugs of sim/planted.
+// Command planted runs the go command on a version of meshsim that contains the bugs of tests/planted/bugs.
 // Run it in the root of the repository:
 //
 //	go run ./tests/planted test ./scenarios/campaign -run Planted
-//	MESHSIM_PLANTED=hop_limit go run ./tests/planted run ./cmd/meshsim fuzz
+//	PLANTED_BUG=hop_limit go run ./tests/planted run ./cmd/meshsim fuzz
 //
 // It applies edits.toml to copies of the source files, and passes those to go with -overlay. Each
 // edit takes effect only if its bug is selected, so one build serves all bugs.

@@ -85,7 +85,7 @@ var bans = []ban{
 	},
 	{rule: "only campaigns, meshtest and self-checks use the fuzzer", to: []string{"fuzz"}, except: []string{driver, "meshtest", "selfcheck"}},
 	{rule: "users' tests don't compile the self-checks, which only commands import", to: []string{"selfcheck"}, except: []string{"cmd"}},
-	{rule: "production code has no planted bugs", to: []string{"sim/planted"}, except: []string{"cmd", "tests"}},
+	{rule: "production code has no planted bugs", to: []string{"tests/planted/bugs"}, except: []string{"tests"}},
 }
 
 func (b ban) forbids(from, to string) bool {

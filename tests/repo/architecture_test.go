@@ -34,7 +34,7 @@ var runPath = []string{"clock", "sim", "trace", "netmodel", "trust", "rtt", "mes
 
 // offRunPath lists the packages that, with all below them, are exempt from the run path's rules.
 var offRunPath = []string{
-	"sim/planted", "internal/text/scale", "trace/analysis", "trace/delivery", "trace/export", "trace/sendqueue",
+	"internal/text/scale", "trace/analysis", "trace/delivery", "trace/export", "trace/sendqueue",
 	"netmodel/graph", "netmodel/netfile",
 }
 

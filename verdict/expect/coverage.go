@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"meshsim/clock"
+	"meshsim/internal/protocol/forwarding"
 	"meshsim/internal/text/human"
 	"meshsim/sim"
 	"meshsim/trace"
@@ -70,15 +71,10 @@ func (s *Set) targetsOf(fault string) *targets {
 	return on
 }
 
-// lieOn ignores the direction of a link, since routing and sessions need both.
 func (on *targets) lieOn(route []sim.NodeID) bool {
-	for i, node := range route {
-		previous := route[max(i-1, 0)]
-		if on.nodes.has[node] || on.links.has[[2]sim.NodeID{previous, node}] || on.links.has[[2]sim.NodeID{node, previous}] {
-			return true
-		}
-	}
-	return false
+	hasNode := func(node sim.NodeID) bool { return on.nodes.has[node] }
+	hasLink := func(from, to sim.NodeID) bool { return on.links.has[[2]sim.NodeID{from, to}] }
+	return forwarding.IsHit(route, hasNode, hasLink)
 }
 
 // isSubject reports whether the expectation times the recovery of a name.

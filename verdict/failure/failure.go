@@ -61,6 +61,15 @@ func (id Identity) HasMessage() bool { return id.Kind == Crash || id.Kind == Pro
 // IsNoRecovery reports whether the failure is a violation of RecoversOracle.
 func (id Identity) IsNoRecovery() bool { return id.Kind == Oracle && id.Name == RecoversOracle }
 
+// Quoted rewords the failure's title for people. An expectation's name is often a sentence, so it gets quotation marks.
+func (id Identity) Quoted(title string) string {
+	if id.Kind != Expectation {
+		return title
+	}
+	id.Name = `"` + id.Name + `"`
+	return id.Title()
+}
+
 // Title names the failure in one line. Its format must not change, since signatures are made from it.
 func (id Identity) Title() string {
 	switch id.Kind {

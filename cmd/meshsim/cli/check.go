@@ -26,7 +26,6 @@ import (
 	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
-	"meshsim/sim/planted"
 	"meshsim/trace"
 )
 
@@ -315,11 +314,9 @@ func (c *checker) resultInProcess(how runVariant) (*scenarios.Result, error) {
 }
 
 // withoutFlags removes the variables that stand for flags from the environment: they
-// are already applied to the scenario. A planted bug is no flag.
+// are already applied to the scenario.
 func withoutFlags(env []string) []string {
-	return slices.DeleteFunc(slices.Clone(env), func(e string) bool {
-		return strings.HasPrefix(e, variable("")) && !strings.HasPrefix(e, planted.Variable+"=")
-	})
+	return slices.DeleteFunc(slices.Clone(env), func(e string) bool { return strings.HasPrefix(e, variable("")) })
 }
 
 // difference runs a variant again with a trace, and compares every event with a run in

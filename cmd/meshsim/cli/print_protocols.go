@@ -45,14 +45,14 @@ func (p *printer) sharedMemory(m *trace.Summary) {
 
 func (p *printer) consent(c *trace.ConsentSummary) {
 	if *c != (trace.ConsentSummary{}) {
-		p.Rows("consent", joinParts(", ", human.Count(c.Accepted)+" accepted", human.Count(c.Refused)+" refused",
+		p.Rows("consent", human.Join(", ", human.Count(c.Accepted)+" accepted", human.Count(c.Refused)+" refused",
 			unlessZero("%s deferred", c.Deferred), pluralUnlessZero("%s", c.CheckIn, "check-in")))
 	}
 }
 
 func (p *printer) handshakes(h *trace.HandshakeSummary) {
 	if *h != (trace.HandshakeSummary{}) {
-		p.Rows("handshakes", joinParts(", ", human.Count(h.Started)+" started", human.Count(h.Completed)+" completed", unlessZero("%s failed", h.Failed),
+		p.Rows("handshakes", human.Join(", ", human.Count(h.Started)+" started", human.Count(h.Completed)+" completed", unlessZero("%s failed", h.Failed),
 			unlessZero("%s deferred", h.Deferred), unlessZero("%s abandoned", h.Abandoned), unlessZero("%s unfinished", h.Pending))+unlessZero(" (%s overdue)", h.Overdue))
 	}
 }
@@ -75,7 +75,7 @@ func (p *printer) trustLevels(t *trace.TrustSummary, adversaryNS int64) {
 		}
 	}
 	l := &t.Levels
-	levels := joinParts(", ", unlessZero("%s trusted", l.Trusted), unlessZero("%s probing", l.Probing), unlessZero("%s unknown", l.Unknown), unlessZero("%s blocked", l.Blocked))
+	levels := human.Join(", ", unlessZero("%s trusted", l.Trusted), unlessZero("%s probing", l.Probing), unlessZero("%s unknown", l.Unknown), unlessZero("%s blocked", l.Blocked))
 	if allTrusted := l.Probing+l.Unknown+l.Blocked == 0; p.terse && allTrusted && l.Trusted > 0 {
 		state, levels = state+", all "+human.Count(l.Trusted)+" honest pairs trusted", ""
 	}
@@ -87,7 +87,7 @@ func (p *printer) trustLevels(t *trace.TrustSummary, adversaryNS int64) {
 		falseBlocks = fmt.Sprintf("%s (false-positive rate %s)", console.Plural(t.FalseBlocked, "false block"),
 			metricdef.Format("trust.false_positive_ratio", t.FalsePositiveRatio))
 	}
-	p.Rows("trust", joinParts(", ", state, console.Plural(t.Transitions, "level change"), pluralUnlessZero("%s", t.Oscillations, "oscillation"),
+	p.Rows("trust", human.Join(", ", state, console.Plural(t.Transitions, "level change"), pluralUnlessZero("%s", t.Oscillations, "oscillation"),
 		pluralUnlessZero("%s", t.FalseAccusations, "false accusation"), falseBlocks), levels)
 }
 
@@ -133,15 +133,15 @@ func (p *printer) claims(c *trace.ClaimSummary) {
 	if c.Sent == 0 && c.Received == 0 && c.Unsent == 0 {
 		return
 	}
-	states := joinParts(", ", unlessZero("%s accepted", c.Accepted), unlessZero("%s rejected", c.Rejected),
+	states := human.Join(", ", unlessZero("%s accepted", c.Accepted), unlessZero("%s rejected", c.Rejected),
 		unlessZero("%s disputed", c.Disputed), unlessZero("%s pending", c.Pending), unlessZero("%s dropped", c.Dropped))
 	falseClaims := ""
 	if c.FalseReceived > 0 || c.FalseAccepted > 0 {
 		falseClaims = fmt.Sprintf("%s of %s accepted", human.Count(c.FalseAccepted), console.Plural(c.FalseReceived, "false claim"))
 	}
-	p.Rows("claims", joinParts("; ", joinParts(": ", human.Count(c.Received)+" received", states), falseClaims, pluralUnlessZero("%s rejected", c.TrueRejected, "true claim")),
+	p.Rows("claims", human.Join("; ", human.Join(": ", human.Count(c.Received)+" received", states), falseClaims, pluralUnlessZero("%s rejected", c.TrueRejected, "true claim")),
 		waitingTime("time to decide", &c.DecisionNS), waitingTime("from sending", &c.SendToDecisionNS),
-		joinParts(", ", human.Count(c.Sent)+" sent", unlessZero("%s lost", c.Lost), unlessZero("%s in flight", c.InFlight), unlessZero("%s overdue", c.Overdue)),
+		human.Join(", ", human.Count(c.Sent)+" sent", unlessZero("%s lost", c.Lost), unlessZero("%s in flight", c.InFlight), unlessZero("%s overdue", c.Overdue)),
 		unlessZero("%s unsent (sender down or paused)", c.Unsent))
 }
 
@@ -158,7 +158,7 @@ func waitingTime(name string, l *trace.LatencySummary) string {
 	if finished+waiting == "" {
 		return ""
 	}
-	return name + ": " + joinParts("; ", finished, waiting)
+	return name + ": " + human.Join("; ", finished, waiting)
 }
 
 // adversary prints the nodes of an [[adversary]], how many honest nodes block them, and their harm.
@@ -175,7 +175,7 @@ func (p *printer) adversary(a *run.AdversaryResult) {
 	if len(a.NeverLied) > 0 {
 		neverLied = graphview.ShortList(a.NeverLied) + " never lied"
 	}
-	p.Row("adversary", "%s (%s): %s", graphview.ShortList(a.Nodes), a.Behaviour, joinParts("; ", blocked, harmToPackets(&a.Harm), accepted, neverLied))
+	p.Row("adversary", "%s (%s): %s", graphview.ShortList(a.Nodes), a.Behaviour, human.Join("; ", blocked, harmToPackets(&a.Harm), accepted, neverLied))
 }
 
 // harmToPackets lists the effects of adversaries on packets; "" if there were none.
@@ -184,6 +184,6 @@ func harmToPackets(h *trace.AttackImpact) string {
 	if h.Delayed > 0 {
 		delayed = fmt.Sprintf("%s delayed by %v on average", console.Plural(h.Delayed, "packet"), console.Short(int64(h.Delay)/h.Delayed))
 	}
-	return joinParts(", ", pluralUnlessZero("%s dropped", h.Dropped, "packet"), pluralUnlessZero("%s altered", h.Altered, "packet"),
+	return human.Join(", ", pluralUnlessZero("%s dropped", h.Dropped, "packet"), pluralUnlessZero("%s altered", h.Altered, "packet"),
 		pluralUnlessZero("%s injected", h.Injected, "packet"), delayed)
 }

@@ -5,6 +5,7 @@
 package human
 
 import (
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -104,4 +105,9 @@ func And(names []string) string {
 		return strings.Join(names[:last], ", ") + " and " + names[last]
 	}
 	return strings.Join(names, "")
+}
+
+// Join joins the parts that are not empty.
+func Join(separator string, parts ...string) string {
+	return strings.Join(slices.DeleteFunc(parts, func(s string) bool { return s == "" }), separator)
 }

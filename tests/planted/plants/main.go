@@ -24,7 +24,7 @@ import (
 	"meshsim/scenarios/campaign"
 	"meshsim/scenarios/load"
 	"meshsim/scenarios/topology"
-	"meshsim/sim/planted"
+	"meshsim/tests/planted/bugs"
 	"meshsim/verdict/failure"
 )
 
@@ -83,17 +83,17 @@ func plants(only string, runs, attempts int) error {
 }
 
 // selectedBugs returns the bugs with the given names, or all.
-func selectedBugs(only string) ([]planted.Row, error) {
+func selectedBugs(only string) ([]bugs.Row, error) {
 	if only == "" {
-		return planted.Rows(), nil
+		return bugs.Rows(), nil
 	}
 	names := strings.Split(only, ",")
 	for _, name := range names {
-		if !slices.Contains(planted.Names(), name) {
-			return nil, fmt.Errorf("--only %s: no such bug; allowed: %s", name, strings.Join(planted.Names(), " "))
+		if !slices.Contains(bugs.Names(), name) {
+			return nil, fmt.Errorf("--only %s: no such bug; allowed: %s", name, strings.Join(bugs.Names(), " "))
 		}
 	}
-	return slices.DeleteFunc(slices.Clone(planted.Rows()), func(r planted.Row) bool { return !slices.Contains(names, r.Name) }), nil
+	return slices.DeleteFunc(slices.Clone(bugs.Rows()), func(r bugs.Row) bool { return !slices.Contains(names, r.Name) }), nil
 }
 
 // runner runs meshsim with planted bugs.
@@ -103,7 +103,7 @@ type runner struct {
 }
 
 // line returns the row of the table for a bug.
-func (h *runner) line(row planted.Row) (text string, found bool, err error) {
+func (h *runner) line(row bugs.Row) (text string, found bool, err error) {
 	begins := fmt.Sprintf("| %s | %s |", row.Name, row.Doc)
 	if row.Hidden != "" {
 		return fmt.Sprintf("%s – | – | – | – | – | %s |", begins, row.Hidden), false, nil
@@ -162,11 +162,11 @@ func oneLine(text string) string { return strings.NewReplacer("|", "¦", "\n", "
 
 // run runs a command of meshsim with a planted bug, and reads the JSON document that it
 // prints.
-func (h *runner) run(row planted.Row, document any, args ...string) error {
+func (h *runner) run(row bugs.Row, document any, args ...string) error {
 	ctx, cancel := context.WithTimeout(context.Background(), commandTimeout)
 	defer cancel()
 	cmd := exec.CommandContext(ctx, h.program, append(args, "--json")...)
-	cmd.Env = append(os.Environ(), planted.Variable+"="+row.Name)
+	cmd.Env = append(os.Environ(), bugs.Variable+"="+row.Name)
 	stdout, err := cmd.Output()
 	var exit *exec.ExitError
 	if err != nil && !errors.As(err, &exit) || ctx.Err() != nil {

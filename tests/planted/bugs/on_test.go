@@ -1,6 +1,6 @@
 //go:build planted
 
-package planted
+package bugs
 
 import (
 	"os"
@@ -15,7 +15,7 @@ import (
 // TestBugFromEnvironment: the environment names the bug when a program starts. An unknown
 // name ends the program.
 func TestBugFromEnvironment(t *testing.T) {
-	const asked = "MESHSIM_PLANTED_TEST"
+	const asked = "PLANTED_BUG_TEST"
 	if want, ok := os.LookupEnv(asked); ok {
 		assert.Equal(t, want, rows[Bug].Name)
 		return
@@ -26,7 +26,7 @@ func TestBugFromEnvironment(t *testing.T) {
 		text, err := cmd.CombinedOutput()
 		require.Equal(t, status, cmd.ProcessState.ExitCode(), "%v: %s", err, text)
 		if status == 2 {
-			assert.Equal(t, "MESHSIM_PLANTED=hop_limits: no such bug; allowed: "+strings.Join(Names(), " ")+"\n", string(text))
+			assert.Equal(t, "PLANTED_BUG=hop_limits: no such bug; allowed: "+strings.Join(Names(), " ")+"\n", string(text))
 		}
 	}
 }

@@ -1,4 +1,5 @@
-package edit
+// Package refpage generates scenarios/REFERENCE.md.
+package refpage
 
 import (
 	"fmt"
@@ -15,9 +16,9 @@ import (
 	"meshsim/scenarios/validate"
 )
 
-// Reference returns the reference page in Markdown: all tables, keys, units, defaults and
+// Text returns the reference page in Markdown: all tables, keys, units, defaults and
 // bounds. It is generated from the struct tags of package schema.
-func Reference() string {
+func Text() string {
 	var b strings.Builder
 	b.WriteString("# Scenario reference\n\n" +
 		"A scenario is a TOML file. Quantities are strings with units; counts, bytes and seeds are integers. " +
@@ -141,11 +142,11 @@ func writeTable(b *strings.Builder, title, path string, t reflect.Type, doc stri
 		fmt.Fprintf(b, "\n## %s\n", title)
 	}
 	fmt.Fprintf(b, "\n%s\n", sentence(doc))
-	if slices.ContainsFunc(s.Fields, func(f *schema.Field) bool { return tableWithin(f.Type) == nil }) {
+	if slices.ContainsFunc(s.Fields, func(f *schema.Field) bool { return schema.TableWithin(f.Type) == nil }) {
 		b.WriteString("\n| key | value | default | meaning |\n|---|---|---|---|\n")
 	}
 	for i := range s.Fields {
-		if f := s.Fields[i]; tableWithin(f.Type) == nil {
+		if f := s.Fields[i]; schema.TableWithin(f.Type) == nil {
 			writeKey(b, f, unsetDefaults()[schema.JoinKey(path, f.Key)])
 		}
 	}
@@ -156,7 +157,7 @@ func writeTable(b *strings.Builder, title, path string, t reflect.Type, doc stri
 	}
 	for _, f := range s.Fields {
 		full := schema.JoinKey(path, f.Key)
-		switch inner := tableWithin(f.Type); {
+		switch inner := schema.TableWithin(f.Type); {
 		case inner == nil:
 		case f.Type.Kind() == reflect.Slice:
 			writeTable(b, "[["+full+"]]", full, inner, withNeeds(f.Doc, f))
@@ -164,17 +165,6 @@ func writeTable(b *strings.Builder, title, path string, t reflect.Type, doc stri
 			writeTable(b, "["+full+"]", full, inner, withNeeds(f.Doc, f))
 		}
 	}
-}
-
-// tableWithin returns the type of the table in a field of type t, or nil.
-func tableWithin(t reflect.Type) reflect.Type {
-	if k := t.Kind(); k == reflect.Slice || k == reflect.Pointer {
-		t = t.Elem()
-	}
-	if schema.IsTable(t) {
-		return t
-	}
-	return nil
 }
 
 func writeKinds(b *strings.Builder, key string, of reflect.Type) {
@@ -189,7 +179,7 @@ func writeKinds(b *strings.Builder, key string, of reflect.Type) {
 			writeKey(b, schema.Schemas[t].Fields[i], nil)
 		}
 		for _, f := range schema.Schemas[t].Fields {
-			if inner := tableWithin(f.Type); inner != nil {
+			if inner := schema.TableWithin(f.Type); inner != nil {
 				writeTableOf(b, f, inner)
 			}
 		}

@@ -1,4 +1,4 @@
-package planted
+package bugs
 
 import (
 	"fmt"
@@ -17,7 +17,7 @@ var (
 )
 
 func TestEveryConstantHasARow(t *testing.T) {
-	text, err := os.ReadFile("planted.go")
+	text, err := os.ReadFile("bugs.go")
 	require.NoError(t, err)
 	block, _, _ := strings.Cut(string(text), "\tcount\n")
 	var names []string

@@ -1,6 +1,6 @@
 //go:build planted
 
-package planted
+package bugs
 
 import (
 	"fmt"

@@ -1,4 +1,4 @@
-package edit_test
+package refpage_test
 
 import (
 	"encoding/json"
@@ -10,9 +10,9 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"meshsim/scenarios/edit"
 	"meshsim/scenarios/effective"
 	"meshsim/scenarios/schema"
+	"meshsim/tests/refpage"
 )
 
 // Some keys stay unset unless they are given, so no struct tag has their defaults.
@@ -24,7 +24,7 @@ func TestDefaultsOfUnsetKeysAreDocumented(t *testing.T) {
 	var root node
 	require.NoError(t, json.Unmarshal(schema.JSONSchema(), &root))
 	s := new(schema.Scenario).WithDefaults()
-	reference := edit.Reference()
+	reference := refpage.Text()
 	for key, value := range map[string]any{
 		"node_defaults.clock_spread": effective.ClockSpread(s),
 		"node_defaults.enforce_ttl":  effective.EnforcesTTL(s),

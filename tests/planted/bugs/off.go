@@ -1,6 +1,6 @@
 //go:build !planted
 
-package planted
+package bugs
 
 // Bug is the active bug: none, in builds without the tag.
 const Bug = None

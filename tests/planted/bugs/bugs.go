@@ -1,4 +1,4 @@
-package planted
+package bugs
 
 import (
 	"slices"
@@ -6,7 +6,7 @@ import (
 )
 
 // Variable is the environment variable that names the active bug.
-const Variable = "MESHSIM_PLANTED"
+const Variable = "PLANTED_BUG"
 
 // Kind identifies a bug.
 type Kind uint8
@@ -88,7 +88,7 @@ const (
 
 // Row describes a bug.
 type Row struct {
-	Name    string // value of MESHSIM_PLANTED
+	Name    string // value of PLANTED_BUG
 	Package string // that contains it
 	Doc     string // what is wrong
 	Hidden  string // why no run can show it; "" if some run does
