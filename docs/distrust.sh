@@ -21,7 +21,7 @@ panel() {
 	svg=$(draw "$3")
 	counts=$(printf '%s\n' "$svg" | sed -n 's/.*>\([1-9][0-9]* [^<]* n0\)<.*/\1/p' | paste -sd, - | sed 's/,/, /g')
 	echo "<g transform=\"translate($(($1 * width)) $(($2 * height)))\">"
-	printf '%s\n' "$svg" | sed -e "s/>turncoat at $3</>$3: $4</" -e "s/>Each node[^<]*</ font-size=\"16\">$counts</" -e "${legend}d"
+	printf '%s\n' "$svg" | sed -e "s/>turncoat at $3[^<]*</>$3: $4</" -e "s/>Each node[^<]*</ font-size=\"16\">$counts</" -e "${legend}d"
 	echo '</svg></g>'
 }
 

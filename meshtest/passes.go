@@ -1,8 +1,6 @@
 package meshtest
 
 import (
-	"strings"
-
 	"pgregory.net/rapid"
 
 	"meshsim/internal/text/human"
@@ -64,12 +62,12 @@ func (p *passes) requireFaults(t rapid.TB) {
 }
 
 // conclude fails the test if the examples together have left something untested.
-func (p *passes) conclude(t rapid.TB) {
+func (p *passes) conclude(t rapid.TB, caveat string) {
 	t.Helper()
 	if text := termtext.Escape(p.verdicts.Describe()); p.verdicts.Verdict() == scenarios.Vacuous {
 		t.Errorf("%s", text)
 	} else {
-		t.Log(strings.TrimSuffix("passed "+human.PlainPlural(p.examples, "scenario", "scenarios")+"; "+text, "; "))
+		t.Log(human.Join("; ", "passed "+human.PlainPlural(p.examples, "scenario", "scenarios"), caveat, text))
 	}
 	for _, idle := range p.activity.Idle() {
 		if p.fixed[idle.Key] != nil {

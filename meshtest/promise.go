@@ -92,16 +92,16 @@ type clause struct {
 	extraNodes int  // that are added to the graph
 	needsPairs bool // an example tests nothing unless two nodes remain connected, and give it an expectation
 
-	first []*round // before the meshes
+	first  []*round // before the meshes
+	caveat string   // what a pass doesn't show, or ""
 }
 
 // check tests a part of the promise on the examples that draw makes from graphs.
 func (p Promise) check(t rapid.TB, o scenarios.Options, part clause, draw func(*rapid.T, gen.Graph) draft) {
 	t.Helper()
-	c := &check{ofPromise: true, needsPairs: part.needsPairs, nodes: p.Nodes}
-	o = withStop(o, c.isLate)
+	c := &check{ofPromise: true, needsPairs: part.needsPairs, nodes: p.Nodes, caveat: part.caveat}
 	o.NoDigest = false // determinism is checked by digest
-	c.property = p.property(o)
+	c.property = p.property(withStop(o, c.isLate))
 
 	rounds := part.first
 	add := func(graphs *rapid.Generator[gen.Graph], oneIn int, x *extreme) {

@@ -103,9 +103,9 @@ func TestLimitsAreFoundAndHaveAWayOut(t *testing.T) {
 		strict, modest meshtest.Promise
 		wayOut         string
 	}{
-		"silence":    {meshtest.CheckRouting, "1", three, without("partition_twoway"), `leave "partition_twoway" out`},
-		"restarts":   {meshtest.CheckRouting, "1", three, without("crash_lose_state"), `leave "crash_lose_state" out`},
-		"flaps":      {meshtest.CheckRouting, "1", three, without("link_down"), `leave "link_down" out`},
+		"silence":    {meshtest.CheckRouting, "1", three, without("partition_twoway"), "leave partition_twoway out"},
+		"restarts":   {meshtest.CheckRouting, "1", three, without("crash_lose_state"), "leave crash_lose_state out"},
+		"flaps":      {meshtest.CheckRouting, "1", three, without("link_down"), "leave link_down out"},
 		"neighbours": {meshtest.CheckRouting, "1", line, capped, "set Promise.Neighbours"},
 		"broadcasts": {meshtest.CheckHopLimit, "40", line, local, "set Promise.LimitedBroadcasts"},
 	} {
@@ -113,6 +113,7 @@ func TestLimitsAreFoundAndHaveAWayOut(t *testing.T) {
 			setFlag(t, "rapid.checks", c.checks)
 			r := try(t, func(r *recorder) { c.check(r, limitedIn(limit), c.strict) })
 			assert.Contains(t, r.log.String(), c.wayOut)
+			assert.NotContains(t, r.log.String(), "oneway_link")
 
 			r = try(t, func(r *recorder) { c.check(r, limitedIn(limit), c.modest) })
 			assert.False(t, r.failed, r.log.String())

@@ -29,18 +29,31 @@ type aftermath struct {
 
 // extreme takes one dimension of an example much further than random ones do.
 type extreme struct {
-	schedule nemesis.Schedule // nil: no faults, since a permanent one could remove what is extreme
-	wayOut   string
+	*nemesis.Extreme        // nil: no faults, since a permanent one could remove what is extreme
+	limit            string // that a design may have on purpose
 }
 
 var (
 	extremeFaults = []extreme{
-		{nemesis.LongOutage, `if your design gives up on a silent peer, leave "partition_twoway" out of fuzz.kinds`},
-		{nemesis.ManyRestarts, `if your design limits restarts, leave "crash_lose_state" out of fuzz.kinds`},
-		{nemesis.ManyFlaps, `if your design damps flaps, leave "link_down" out of fuzz.kinds`},
+		{&nemesis.LongOutage, "gives up on a silent peer"},
+		{&nemesis.ManyRestarts, "limits restarts"},
+		{&nemesis.ManyFlaps, "damps flaps"},
 	}
-	hub = extreme{wayOut: "if your design limits the neighbours of a node, set Promise.Neighbours"}
+	hub = extreme{limit: "limits the neighbours of a node"}
 )
+
+// wayOut says how to state the limit. kinds is the value of fuzz.kinds.
+func (x *extreme) wayOut(kinds []string) string {
+	if x.Extreme == nil {
+		return "if your design " + x.limit + ", set Promise.Neighbours"
+	}
+	all, _ := schema.FuzzKinds(kinds) // the generator reports an error
+	rest := slices.DeleteFunc(all, func(kind string) bool {
+		isImplied := kind == "oneway_link" && !slices.Contains(kinds, kind) // naming it would add permanent one-way cuts
+		return kind == x.Kind || isImplied
+	})
+	return fmt.Sprintf("if your design %s, leave %s out: in Configure, set s.Fuzz = &schema.Fuzz{Kinds: %#v}", x.limit, x.Kind, rest)
+}
 
 // withFaults completes a draft with generated faults, or with those of x unless that is nil. None begins before Recovery,
 // so a restarted node has had a longer uptime than it gets to recover. Some last twice that long, so timeouts expire.
@@ -49,14 +62,14 @@ func (p Promise) withFaults(t *rapid.T, o scenarios.Options, d draft, x *extreme
 	if m, err := topology.New(d.Scenario); err == nil && len(m.Nodes) <= smallMesh && gen.Uniform(t, 8, "uptime") == 7 {
 		begins *= 10 // counters grow, and unused state expires
 	}
-	var drawn example
-	if x != nil {
-		drawn.wayOut = x.wayOut
-		span = nemesis.Repetitions * p.Recovery / 2
-	}
 	d.Fuzz = new(*cmp.Or(d.Fuzz, &schema.Fuzz{})) // Configure may share its table between examples
 	if len(d.Fuzz.Kinds) == 0 {
 		d.Fuzz.Kinds = []string{"default", "permanent_crash", "permanent_cut"}
+	}
+	var drawn example
+	if x != nil {
+		drawn.wayOut = x.wayOut(d.Fuzz.Kinds)
+		span = nemesis.Repetitions * p.Recovery / 2
 	}
 	d.Measure.Warmup = begins
 	d.Fuzz.HealBy = begins + span
@@ -88,8 +101,8 @@ func generateFaults(t *rapid.T, s *schema.Scenario, x *extreme) *schema.Scenario
 	if err != nil {
 		t.Fatalf("meshtest: can't generate faults: %v", err)
 	}
-	if x != nil && x.schedule != nil {
-		return cmp.Or(x.schedule(g, nemesis.Hints{}), s)
+	if x != nil && x.Extreme != nil {
+		return cmp.Or(g.Extreme(*x.Extreme), s)
 	}
 	if x != nil || gen.Uniform(t, 16, "has faults") == 0 {
 		return s

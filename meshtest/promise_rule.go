@@ -30,13 +30,25 @@ func (p Promise) judgesOf(o scenarios.Options) judges {
 	draw := rapid.Custom(func(t *rapid.T) *schema.Scenario { return p.scenario(t, "trust", p.capped(gen.Star(p.Nodes), 0)) })
 	j := judges{sample: draw.Example(0)}
 	j.sample.Handshake.Auto = "all"
+	j.sample.NodeDefaults = schema.NodeDefaults{Params: j.sample.NodeDefaults.Params} // it needs no hosts or programs
+	j.sample.Nodes = slices.Clone(j.sample.Nodes)
+	for i, n := range j.sample.Nodes {
+		j.sample.Nodes[i] = schema.Node{ID: n.ID, Params: n.Params}
+	}
+	custom := func(env world.NodeEnv) (trust.Model, error) {
+		code, err := o.Code().ForRun(env.Names) // so that no two models share the state of a run
+		if err != nil || code.NewTrust == nil {
+			return nil, err
+		}
+		return code.NewTrust(env)
+	}
 	builtIn := func(world.NodeEnv) (trust.Model, error) { return effective.TrustModel(j.sample), nil }
 	spy := scenarios.Options{Stop: func() bool { return true }, NewTrust: func(env world.NodeEnv) (trust.Model, error) {
 		if env.Trial {
 			return nil, nil
 		}
 		judge := trustlaws.Judge{Env: env, NewModel: builtIn}
-		if own := (trustlaws.Judge{Env: env, NewModel: o.NewTrust}); o.NewTrust != nil && own.HasModel() {
+		if own := (trustlaws.Judge{Env: env, NewModel: custom}); own.HasModel() {
 			judge = own
 			j.custom = append(j.custom, own)
 		}
@@ -57,17 +69,13 @@ func (p Promise) ruleRounds(t rapid.TB, j judges) []*round {
 		}
 		return nil
 	}
-	counts := trustlaws.Counts{Truths: p.Truths, Lies: p.Lies, Known: repairTime}
+	counts := trustlaws.Counts{Truths: p.Truths, Lies: p.Lies, Known: p.Recovery + repairTime}
 	if j.sample.Trust.Strikes > 0 {
 		counts.Lies = 0
 	}
-	check, err := trustlaws.NewOfCounts(counts, j.custom[0])
-	if err != nil {
-		t.Fatal(err)
-	}
-	rounds := []*round{roundOfHistories(check)}
+	rounds := []*round{roundOfHistories(t, j.custom, counts.NewCheck)}
 	if hasRule {
-		rounds = append(rounds, p.Rule.round(t, j.custom[0]))
+		rounds = append(rounds, p.Rule.round(t, j.custom...))
 	}
 	return rounds
 }

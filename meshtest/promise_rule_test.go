@@ -111,6 +111,9 @@ func TestConvergenceFindsBugsOfTheRule(t *testing.T) {
 		assert.Regexp(t, c.log, r.log.String())
 		assert.NotRegexp(t, "flaky|missing:", r.log.String())
 	}
+	perRun := scenarios.Options{PerRun: func([]string) scenarios.Code { return scenarios.Code{NewTrust: liesRuleWith("whitewash").NewTrust} }}
+	assert.Contains(t, try(t, func(r *recorder) { meshtest.CheckConvergence(r, perRun, liesPromise) }).log.String(), "3 new lies block")
+
 	r := try(t, func(r *recorder) { meshtest.CheckConvergence(r, scenarios.Options{}, wary) })
 	assert.Contains(t, r.log.String(), "Promise.Rule needs a model")
 }

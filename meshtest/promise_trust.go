@@ -33,7 +33,11 @@ func CheckConvergence(t rapid.TB, o scenarios.Options, p Promise) {
 	p = p.withDefaults(t)
 	judges := p.judgesOf(o)
 	proofsConvince := p.proofsConvince(judges)
-	p.check(t, o, clause{extraNodes: 1, needsPairs: true, first: p.ruleRounds(t, judges)}, func(t *rapid.T, g gen.Graph) draft {
+	part := clause{extraNodes: 1, needsPairs: true, first: p.ruleRounds(t, judges)}
+	if !proofsConvince || !effective.Proofs(judges.sample) {
+		part.caveat = "only the liar's neighbour had to block it, since it can't prove the lies"
+	}
+	p.check(t, o, part, func(t *rapid.T, g gen.Graph) draft {
 		liar := schema.NodeSet{IDs: []string{gen.ID(g.Nodes)}}
 		neighbour := gen.Uniform(t, g.Nodes, "the liar's neighbour") // its only one, because a policy need not avoid blocked relays
 		s := p.scenario(t, "trust", gen.Graph{Nodes: g.Nodes + 1, Pairs: append(g.Pairs, [2]int{neighbour, g.Nodes})})

@@ -79,7 +79,7 @@ type quietTest struct{ rapid.TB }
 
 func (t quietTest) Logf(format string, args ...any) {
 	t.Helper()
-	if t.Failed() || isFlagOn("rapid.v") {
+	if t.Failed() || isFlagOn("rapid.v") || isFlagOn("rapid.failfile") {
 		t.TB.Logf(format, args...)
 	}
 }

@@ -42,8 +42,8 @@ func withoutPrintedNotes(o scenarios.Options) scenarios.Options {
 	return o
 }
 
-// isFlagOn reports whether a boolean flag exists and is set. Unlike testing.Verbose, it doesn't panic outside a test binary.
+// isFlagOn reports whether a flag exists, and is neither false nor empty. Unlike testing.Verbose, it doesn't panic outside a test binary.
 func isFlagOn(name string) bool {
 	f := flag.Lookup(name)
-	return f != nil && f.Value.String() != "false"
+	return f != nil && f.Value.String() != "false" && f.Value.String() != ""
 }

@@ -125,6 +125,14 @@ func (r *Results) axes() axes {
 	return a
 }
 
+// maxCategories limits the x axis. A table ranks more of them better.
+const maxCategories = 60
+
+func (r *Results) fitsChart() bool {
+	values := r.valuesOf(r.axes().x)
+	return len(values) <= maxCategories || newXAxis(values).numeric
+}
+
 // valuesOf returns the values of a key as texts, in the order of the plan.
 func (r *Results) valuesOf(key int) []string {
 	if key < 0 {

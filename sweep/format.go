@@ -115,6 +115,9 @@ type cellFormat func(metric, Summary) (text string, hasInterval bool)
 
 // cell is estimate for a table that counts the runs, and so need not mark single values.
 func (m metric) cell(s Summary) (text string, hasInterval bool) {
+	if m.boolean && s.Runs == 1 && s.N == 1 {
+		return m.briefCell(s)
+	}
 	if s.isSingle() {
 		return m.withCaveats(m.format(s.Mean), s), false
 	}

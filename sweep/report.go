@@ -60,8 +60,10 @@ func (r *Results) Write(folder, compared string) (notes []string, err error) {
 		return nil, err
 	}
 	headline, shown := r.Headline(), r.shown(compared)
+	fitsChart := shown.fitsChart()
 	for _, m := range r.Plan.allMetrics() {
-		if !slices.Contains(headline, m.name) && (IsDetail(m.name, headline) || !r.varies(m)) {
+		isWorthAChart := slices.Contains(headline, m.name) || !IsDetail(m.name, headline) && r.varies(m)
+		if !isWorthAChart || !fitsChart {
 			continue
 		}
 		f, err := outfile.CreateRegular(plotPath(folder, m.name))
@@ -96,7 +98,7 @@ func (r *Results) page(compared string) *reportPage {
 		CSS: template.CSS(report.Style()), Name: r.Plan.Scenario, Scenarios: r.Plan.sources(), Notes: r.ReleaseNotes(),
 		Lead:     fmt.Sprintf("%s, seeds %v.", r.outcome(), r.Plan.Seeds),
 		Constant: r.constantTable(), Conclusion: r.Conclusion(differences),
-		Changes:      shown.mainChanges(differences, headline, shown.Order()),
+		Changes:      shown.mainChanges(differences, headline, shown.Order(), true),
 		OtherChanges: changesTable(differences, clearlyDifferent(differences, others)),
 	}
 	if !r.HasChecks() && r.RejectedBy == "" && len(r.Idle()) == 0 {
@@ -118,6 +120,10 @@ func (r *Results) page(compared string) *reportPage {
 	p.Legend = slices.Concat(legend(p.Points, p.Baseline, p.Changes, p.OtherChanges.withoutSeeds()),
 		r.slowestNotes(), r.cutOffNotes(true, shown.isCombined), order)
 	p.Legend = slices.Concat(p.Legend, r.stopNotes(), r.baselineNotes(), r.idleKeyNotes(), r.Plan.SkipNotes(true))
+	if !shown.fitsChart() {
+		p.Legend = append(p.Legend, fmt.Sprintf("There are no charts, since an axis would have over %d categories.", maxCategories))
+		return p
+	}
 	charts := func(names []string) (all []*chart) {
 		for _, name := range names {
 			c := shown.chart(r.Plan.metric(name))

@@ -195,8 +195,8 @@ func changesTable(differences []Difference, metrics []string) (t table) {
 }
 
 // mainChanges is changesTable for some points, with the change in the pass rate first, unless all runs passed.
-// Compare omits that change, because programs index its result by Metrics.
-func (r *Results) mainChanges(differences []Difference, metrics []string, points []int) table {
+// Compare omits that change, because programs index its result by Metrics. Without all, it has only the clear changes.
+func (r *Results) mainChanges(differences []Difference, metrics []string, points []int, all bool) table {
 	if len(differences) > 0 {
 		differences = slices.Concat(r.ComparePassRates(differences[0].Key), differences)
 		metrics = slices.Concat([]string{passRate.name}, metrics)
@@ -204,6 +204,9 @@ func (r *Results) mainChanges(differences []Difference, metrics []string, points
 	metrics = slices.DeleteFunc(slices.Clone(metrics), r.isEmptyDefault)
 	if len(points) < len(r.Points) {
 		differences = involving(differences, points)
+	}
+	if !all {
+		differences = slices.DeleteFunc(slices.Clone(differences), func(d Difference) bool { return !d.Clear() })
 	}
 	return changesTable(differences, metrics)
 }
@@ -245,7 +248,7 @@ func (r *Results) Text(differences []Difference, verbose bool) string {
 		} else if n := len(clearlyDifferent(differences, others)); n > 0 {
 			notes = append(notes, fmt.Sprintf("Other metrics with a significant change: %d (use -v to show them).", n))
 		}
-		if changes := shown.mainChanges(differences, metrics, points); changes.Rows != nil {
+		if changes := shown.mainChanges(differences, metrics, points, verbose); changes.Rows != nil {
 			tables = append(tables, changes)
 		}
 	}

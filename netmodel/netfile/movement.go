@@ -34,13 +34,13 @@ type Located struct {
 	First, Last clock.Time     // the earliest and the latest time that the file gives for it
 	Fixed       bool           // the file gives it only a start position, which holds at all times
 	Transient   bool           // it seems to exist only from First to Last, as SUMO's vehicles do
-	Track       mobility.Track // nil if ParsePositions has read latitude and longitude
+	Track       mobility.Track // nil if ParsePositions has read latitude and longitude, or no position
 	Place       netmodel.Place // latitude and longitude of its first row, if the file gives them
 	Origin      netmodel.Place // the place on Earth from which Track then counts
 	Zero        *calendar.Zero // from which its times count, if the file has dates or clock times
 }
 
-// ParseMovement reads a movement file or a table of positions, in any format that Reference lists.
+// ParseMovement reads a movement file or a table of positions, in any format of docs/reference/networks.md.
 // The contents select the format. It returns nil after reporting an error.
 func ParseMovement(text string, rules Rules) []Located {
 	return parseLocated(text, rules, func(r *locator, text string) {

@@ -141,7 +141,7 @@ func (r *sheetReader) findHeader(s sheet, moving bool) {
 		r.preferDegrees(earth)
 	}
 	switch {
-	case r.hasCoordinates():
+	case r.hasCoordinates(), r.rules.AllowsUnplaced && r.lacksCoordinates():
 		r.Problem = nil
 	case r.Header == nil && r.width == 4 && moving:
 		r.Header, r.Problem = []string{"time", "node", "x", "y"}, nil
@@ -186,6 +186,9 @@ func (r *sheetReader) prepare(moving bool) {
 		r.chooseTime()
 	}
 	r.chooseNames(moving && r.Places[timeColumn] >= 0)
+	if r.lacksCoordinates() {
+		r.chooseMemberNames()
+	}
 	if !moving || r.onEarth && r.namesEachRow(r.id) { // such times say when a node was last seen
 		r.claim(r.Places[timeColumn])
 		r.Places[timeColumn] = -1
@@ -197,7 +200,10 @@ func (r *sheetReader) prepare(moving bool) {
 		r.note(n)
 	}
 	for i, name := range r.Header {
-		if name != "" && !slices.Contains(r.Places, i) && !assume.SetsAside(name) {
+		if name == "" || slices.Contains(r.Places, i) || assume.SetsAside(name) {
+			continue
+		}
+		if r.rules.Members == nil || !r.isText(attribute{name: name, value: r.firstCell(i)}) {
 			r.strange(ofNode, attribute{name: name, line: max(1, r.from-1)})
 		}
 	}
@@ -231,12 +237,14 @@ func (r *sheetReader) record(row Row, number int) {
 	} else if r.Places[timeColumn] >= 0 { // the log of one device
 		name.value = "0"
 	}
-	p, place, ok := r.position(row, name.value.(string))
-	if !ok {
+	p, place, isPlaced := r.position(row, name.value.(string))
+	if !isPlaced && !r.lacksCoordinates() {
+		id, _ := NodeID(name.value.(string))
+		r.addMember(row, id, false)
 		return
 	}
 	if name.value == "" {
-		r.problem(row.Line, "node", nil, "is missing; each row with a position needs a name")
+		r.problem(row.Line, "node", nil, "is missing; each row needs a name")
 		return
 	}
 	node := r.locate(name)
@@ -250,9 +258,13 @@ func (r *sheetReader) record(row Row, number int) {
 		r.nodes[node].Label = r.builder.label(r.attribute(row, r.label), r.cell(row, r.label))
 	}
 	r.Set(&r.nodes[node].Settings, row, r.note)
-	if p.T, ok = r.time(row, node); ok {
-		r.points[node] = append(r.points[node], waypoint{p, row.Line})
+	r.addMember(row, r.nodes[node].ID, isPlaced)
+	t, ok := r.time(row, node)
+	if ok {
 		r.rules.summary.used++
+	}
+	if p.T = t; ok && isPlaced {
+		r.points[node] = append(r.points[node], waypoint{p, row.Line})
 	}
 }
 
@@ -260,6 +272,8 @@ func (r *sheetReader) record(row Row, number int) {
 func (r *sheetReader) position(row Row, name string) (p mobility.Point, place netmodel.Place, ok bool) {
 	east, north := r.attribute(row, eastColumn), r.attribute(row, northColumn)
 	switch noEast, noNorth := IsNothing(r.cell(row, eastColumn)), IsNothing(r.cell(row, northColumn)); {
+	case r.lacksCoordinates():
+		return p, place, false
 	case noEast && noNorth:
 		r.noteUnplaced("no_position", name, row.Line, withoutPosition)
 		return p, place, false
@@ -320,7 +334,7 @@ func (r *sheetReader) makeTracks(moving bool) {
 		case line > 0 && len(points) > 1:
 			r.problem(points[1].line, "node", n.ID, "already has a position, on line %d; "+
 				"sites need different names or a column id, and moving nodes a column time", n.Line)
-		case moving || !r.onEarth:
+		case len(points) > 0 && (moving || !r.onEarth):
 			slices.SortFunc(points, byTime)
 			r.follow(node, points, r.onEarth)
 			if n.Zero = r.zero; r.onEarth {

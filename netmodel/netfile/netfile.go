@@ -238,10 +238,12 @@ type Rules struct {
 	NodeKeys, LinkKeys *Keys
 
 	// For positions and movement. All are optional.
-	Linked   map[string]bool // the ids by which links refer to the nodes
-	Origin   netmodel.Place  // on Earth: the centre of the projection of tracks; default: the first position
-	Range    int64           // µm within which nodes will be linked
-	Absences bool            // nodes will be absent before their first records
+	Linked         map[string]bool // the ids by which links refer to the nodes
+	Members        *Members        // gets the rows of a table of sites
+	AllowsUnplaced bool            // such a table needs no coordinates
+	Origin         netmodel.Place  // on Earth: the centre of the projection of tracks; default: the first position
+	Range          int64           // µm within which nodes will be linked
+	Absences       bool            // nodes will be absent before their first records
 
 	// Report takes each problem as it is found; false ends the reading.
 	Report func(diagnostic.Diagnostic) bool

@@ -122,6 +122,9 @@ func (r *sheetReader) summarizeColumns() {
 		}
 	}
 	measure := func(column int, usual int64) {
+		if r.Places[column] < 0 {
+			return
+		}
 		name, cell := r.Columns[column].Name, r.firstCell(r.Places[column])
 		switch {
 		case r.onEarth && column != timeColumn:

@@ -225,6 +225,7 @@ func (b *Builder) Config() (world.Config, error) {
 	c.Metrics.Liars = b.delayToFirstLie(b.liars()) // needs the clocks of the nodes
 	c.Metrics.Stores = b.storeLimits()             // likewise
 	c.MinAge = b.checkedMinAge()                   // likewise
+	c.Metrics.Stopped = b.stoppedAdversaries(c.Metrics.Liars, c.Metrics.Graph)
 	c.Metrics.HopLimit.IsCut = b.isCut(c.Metrics.Graph, c.Nodes)
 	c.Links = make([]netmodel.LinkSpec, len(b.Mesh.Links))
 	for i := range b.Mesh.Links {

@@ -12,7 +12,7 @@ import (
 
 // derivesLinks reports whether a scenario has a where or a factor in [[links]], which vanish when its links are listed.
 func derivesLinks(s *schema.Scenario) bool {
-	return slices.ContainsFunc(s.Links, func(l schema.Links) bool { return l.Where != nil || l.LatencyFactor != 0 })
+	return slices.ContainsFunc(s.Links, schema.Links.IsDerived)
 }
 
 // repairedCandidate applies a repair of the original to a candidate. If the candidate has lost a where or a factor that the

@@ -12,12 +12,14 @@ import (
 	"strings"
 
 	"meshsim/internal/diagnostic"
+	"meshsim/internal/text/human"
 	"meshsim/internal/text/suggest"
 	"meshsim/netmodel"
 	"meshsim/netmodel/netfile"
 	"meshsim/scenarios/load"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
+	"meshsim/scenarios/validate"
 )
 
 // ImportFormats are the formats that ImportReader takes, by the extensions of
@@ -99,10 +101,31 @@ func finishImport(draft *schema.Scenario, name string, notes []diagnostic.Diagno
 	if err == nil && len(options) > 0 {
 		s, err = load.With(s, append(slices.Clone(options), schema.WithAssume())...)
 	}
-	if err == nil {
-		s.Origin().Notes = notes
+	if err != nil {
+		return nil, err
 	}
-	return s, err
+	var unread, listed []string
+	for _, u := range s.Origin().Unread {
+		if u.Outcome.IsOverride() {
+			message := validate.UnreadMessage(u)
+			if strings.HasPrefix(u.Key, "link.") {
+				message += "; to replace a column of the file, set it aside with --assume HEADER=comment"
+			}
+			return nil, schema.Errors{{File: "--set", Key: u.Key, Message: message}}
+		}
+		unread = append(unread, u.Key)
+		if _, key, _ := strings.CutLast(u.Key, "."); !slices.Contains(listed, key) {
+			listed = append(listed, key)
+		}
+	}
+	if unread != nil {
+		notes = append(notes, diagnostic.Diagnostic{File: name, Warning: true, Message: "omitted what no run would read: " + human.And(listed)})
+		if s, err = load.With(s, schema.WithoutKeys(unread)); err != nil {
+			return nil, err
+		}
+	}
+	s.Origin().Notes = notes
+	return s, nil
 }
 
 func tooLarge(name string) error {
@@ -340,6 +363,9 @@ func (i *importer) assumed() (lines []string) {
 	if i.untimed > 0 && i.Scenario.Radio == nil {
 		lines = append(lines, fmt.Sprintf("no latency for %s; assuming %s",
 			topology.Plural(i.untimed, "link direction"), schema.FormatDuration(i.Standard.Latency.Least())))
+	}
+	if done := i.Src.Completion; done != nil && slices.ContainsFunc(done.Members.Rows, func(m netfile.Member) bool { return !m.IsPlaced }) {
+		lines = append(lines, `the scenario lists its nodes without their columns; to select by those, use a topology of kind "file" with sites`)
 	}
 	if i.inSquare > 0 {
 		lines = append(lines, fmt.Sprintf("ignored %s in x and y, which have no unit", topology.Plural(i.inSquare, "position")))

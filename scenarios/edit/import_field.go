@@ -31,8 +31,8 @@ const (
 )
 
 // importField makes the scenario of files with positions or movement.
-func importField(files []input, radio *schema.Radio, options []schema.Option) (*schema.Scenario, error) {
-	name := files[0].name
+func importField(files []input, settings *schema.Scenario, options []schema.Option) (*schema.Scenario, error) {
+	name, radio := files[0].name, settings.Radio
 	base := path.Base(filepath.ToSlash(name))
 	reach, _ := rangeOf(options)
 	nodes, absences, notes, err := readField(files, options)
@@ -62,7 +62,9 @@ func importField(files []input, radio *schema.Radio, options []schema.Option) (*
 	if len(m.Links) == 0 {
 		notes = append(notes, diagnostic.Diagnostic{File: name, Warning: true, Message: "no two nodes are within " + within + " of each other"})
 	}
-	i := &importer{Builder: topology.NewBuilder(s.NewReport(), s.WithDefaults()), pairs: len(m.Pairs()), floods: flooding != nil}
+	planned := *s.WithDefaults()
+	adopt(&planned, settings)
+	i := &importer{Builder: topology.NewBuilder(s.NewReport(), &planned), pairs: len(m.Pairs()), floods: flooding != nil}
 	i.IDs = m.IDs()
 	s.Comment = i.comment(base, notes)
 	switch {

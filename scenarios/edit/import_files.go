@@ -27,8 +27,9 @@ type input struct {
 	data      []byte
 	text      string
 
-	contents netfile.Contents
-	activity bool // it is SUMO's activity file
+	contents   netfile.Contents
+	listsNodes bool // beside a file of links, it gives the sites, even without positions
+	activity   bool // it is SUMO's activity file
 
 	bareNumbers bool // it begins with a row of numbers, and the user hasn't named the columns
 }
@@ -54,6 +55,7 @@ func (in *input) classify(words []string, isOnlyFile bool) (err error) {
 	}
 	assume := topology.AssumptionsAbout(words, in.embedded())
 	format, _ := netfile.FormatOf(in.extension)
+	in.listsNodes = !isOnlyFile && netfile.ListsNodes(format, in.text, assume)
 	head := in.text[:min(len(in.text), 1<<12)]
 	in.contents, in.activity = netfile.ContentsOf(format, in.text, assume), netfile.IsActivity(head)
 	in.bareNumbers = len(assume.Columns) == 0 && rowOfNumbers.MatchString(topology.FirstLine(head))
@@ -69,10 +71,13 @@ func importFiles(files []input, options []schema.Option) (*schema.Scenario, erro
 		}
 	}
 	rank := func(in input) int { // links, tracks, sites, activity
+		if in.listsNodes && in.contents == netfile.OtherContents {
+			return 2
+		}
 		return map[netfile.Contents]int{netfile.Movement: 1, netfile.Positions: 2}[in.contents] + map[bool]int{true: 3}[in.activity]
 	}
 	slices.SortStableFunc(files, func(a, b input) int { return cmp.Compare(rank(a), rank(b)) })
-	radio, err := importRadio(options)
+	settings, err := importSettings(options)
 	if err != nil {
 		return nil, err
 	}
@@ -86,7 +91,7 @@ func importFiles(files []input, options []schema.Option) (*schema.Scenario, erro
 			return nil, schema.Errors{{File: first.name, Message: "has no header, and topology.range needs positions; " +
 				"name the columns with --assume columns=node,time,x,y, columns=time,node,x,y or columns=name,x,y"}}
 		}
-		g, notes, err := readLinks(files, radio, options)
+		g, notes, err := readLinks(files, settings, options)
 		if err == nil && needsPositions {
 			return nil, schema.Errors{{File: first.name, Message: "was read as links, but topology.range needs positions; " +
 				"add the header name,x,y or time,node,x,y, or name the columns with --assume columns=…"}}
@@ -99,7 +104,7 @@ func importFiles(files []input, options []schema.Option) (*schema.Scenario, erro
 		}
 	}
 	if located {
-		return importField(files, radio, options)
+		return importField(files, settings, options)
 	}
 	unknown := "has no known file extension; allowed: " + topology.NetworkExtensions
 	if topology.IsContactPlan(first.text) {
@@ -138,26 +143,36 @@ func resultOf(s *schema.Scenario, r *schema.Report, files []input) (notes []diag
 }
 
 // readLinks reads a network file and perhaps its sites, and returns their graph and warnings.
-func readLinks(files []input, radio *schema.Radio, options []schema.Option) (*topology.Builder, []diagnostic.Diagnostic, error) {
+func readLinks(files []input, settings *schema.Scenario, options []schema.Option) (*topology.Builder, []diagnostic.Diagnostic, error) {
 	kind := schema.LinkFile{Path: files[0].embedded()}
 	for _, in := range files[1:] {
-		if in.contents == netfile.OtherContents || kind.Sites != "" {
+		if in.contents == netfile.OtherContents && !in.listsNodes || kind.Sites != "" {
 			return nil, nil, schema.Errors{{File: in.name, Message: fmt.Sprintf(
-				"can't be combined with %s; allowed beside links: one table of sites, with a header such as name,lat,lon", path.Base(kind.Path))}}
+				"can't be combined with %s; allowed beside links: one table of sites, with a header such as name,lat,lon or name,org", path.Base(kind.Path))}}
 		}
 		kind.Sites = in.embedded()
 	}
 	raw := scenarioWith(files, kind, options).WithDefaults()
-	raw.Link.ZeroLatency, _ = overridden(options, "link", "zero_latency").(bool)
-	raw.Radio = radio
+	adopt(raw, settings)
 	raw = topology.Completed(raw)
 	g := topology.NewBuilder(raw.NewReport(), raw)
 	if g.ReportCompletion() {
 		g.KeepWires(kind)
 		g.Draw(kind)
+		g.CheckMembers()
 	}
 	notes, err := resultOf(raw, g.Report, files)
 	return g, notes, err
+}
+
+// adopt gives the scenario of a network file those of the user's settings on which the import's times depend.
+func adopt(raw, settings *schema.Scenario) {
+	own, link := &raw.Link, &settings.Link
+	own.ZeroLatency, own.Loss, own.Bandwidth, own.Queue = link.ZeroLatency, link.Loss, link.Bandwidth, link.Queue
+	if _, isFile := link.Latency.Kind.(schema.FromFile); !isFile {
+		own.Latency = link.Latency
+	}
+	raw.Radio, raw.Routing = settings.Radio, settings.Routing
 }
 
 // readField reads files of tracks and sites. absences reports whether their nodes come and go.

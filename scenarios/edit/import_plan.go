@@ -44,6 +44,9 @@ func (i *importer) plan(s *schema.Scenario) {
 		return
 	}
 	t.To = schema.Target{}
+	if routing := &i.Scenario.Routing; routing.Learns() { // the routes need time to form
+		t.Start = (3*routing.Hello + 2*effective.AdvertDelay(i.Scenario) + 3*slowest + time.Second).Round(time.Second)
+	}
 	if len(sources) < len(i.IDs) {
 		t.From = schema.NodeSet{IDs: i.named(sources)}
 	}
@@ -65,7 +68,7 @@ func (i *importer) plan(s *schema.Scenario) {
 	if late {
 		needed = longest
 	}
-	s.Duration = max(s.Duration, (needed + time.Second).Truncate(time.Second))
+	s.Duration = t.Start + max(s.Duration, (needed+time.Second).Truncate(time.Second))
 	s.Expects = []schema.Expect{i.expectation(sent, late)}
 }
 
@@ -74,12 +77,15 @@ func (i *importer) expectation(sent int, late bool) schema.Expect {
 	has := func(f func(schema.Link) bool) bool {
 		return slices.ContainsFunc(i.Links, func(d topology.Draft) bool { return f(*d.Spec) })
 	}
-	accounts := []string{"traffic.delivered"}
+	accounts, lost := []string{"traffic.delivered"}, "drops." // unlike lost_by, it keeps the warning about undelivered messages
+	if i.Scenario.Routing.Learns() {                          // but it also counts the packets of routing
+		lost = "traffic.lost_by."
+	}
 	if has(func(l schema.Link) bool { return l.Loss > 0 }) {
-		accounts = append(accounts, "drops.loss")
+		accounts = append(accounts, lost+"loss")
 	}
 	if has(func(l schema.Link) bool { return l.Queue.Unit != schema.Unlimited }) {
-		accounts = append(accounts, "drops.queue_full")
+		accounts = append(accounts, lost+"queue_full")
 	}
 	if late {
 		accounts = append(accounts, "traffic.in_flight")

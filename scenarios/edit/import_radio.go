@@ -22,22 +22,29 @@ const (
 	radioSize     = 40  // bytes: a short text, or a position
 )
 
-// importRadio returns the [radio] that options set, or nil. It is needed before the options are
-// applied, because the links and the traffic depend on it.
-func importRadio(options []schema.Option) (*schema.Radio, error) {
-	table := overrides(options)["radio"]
-	if table == nil {
-		return nil, nil
+// importSettings returns a scenario with the [radio], [link] and [routing] that options set. They are needed before
+// the options are applied, because the links and the traffic depend on them. Only the radio is checked here.
+func importSettings(options []schema.Option) (*schema.Scenario, error) {
+	decode := func(tables ...string) (*schema.Scenario, *schema.Report) {
+		root := map[string]any{"duration": "1s", "topology": map[string]any{"kind": "line", "nodes": int64(1)}}
+		for _, name := range tables {
+			if table := overrides(options)[name]; table != nil {
+				root[name] = table
+			}
+		}
+		s := &schema.Scenario{}
+		r := s.NewReport()
+		s.Decode(r, root)
+		return s, r
 	}
-	s := &schema.Scenario{}
-	r := s.NewReport()
-	s.Decode(r, map[string]any{"duration": "1s", "topology": map[string]any{"kind": "line", "nodes": int64(1)}, "radio": table})
+	s, r := decode("radio")
 	validate.Check(s, r)
 	_, err := r.Result()
 	if problems, ok := err.(schema.Errors); ok {
 		return nil, schema.Errors(renamed(problems, "", "--set"))
 	}
-	return s.Radio, nil
+	s, _ = decode("radio", "link", "routing")
+	return s, nil
 }
 
 // meshtasticHops is the hop limit that corresponds to Meshtastic's default of three relays.
@@ -90,7 +97,7 @@ func (i *importer) planRadio(s *schema.Scenario, c *radio.Config, sources, hops 
 	const longest = year / (radioMessages + 1)
 	gap := time.Duration(min(c.AirTime(radioSize).Seconds()*float64(frames), longest.Seconds())+1) * time.Second // between any two messages
 	t := &s.Traffic[0]
-	t.Arrivals, t.Interval, t.Size, t.Count, t.Stop = "poisson", gap*min(time.Duration(sources), year/gap), schema.Bytes(radioSize), 0, radioMessages*gap
+	t.Arrivals, t.Interval, t.Size, t.Count, t.Stop = "poisson", gap*min(time.Duration(sources), year/gap), schema.Bytes(radioSize), 0, t.Start+radioMessages*gap
 	t.Phase = "" // Poisson arrivals have none
 	s.Duration = t.Stop + gap
 	name := "90 % of the messages are delivered"

@@ -131,3 +131,12 @@ func Alike(a, b *schema.Scenario) bool {
 	}
 	return bytes.Equal(text(a), text(b))
 }
+
+// AdvertDelay estimates how long a change may wait for a regular advert, which is 0 if every change is sent at once.
+// A lost update of distance_vector has to wait too.
+func AdvertDelay(s *schema.Scenario) time.Duration {
+	if s.Routing.Periodic || s.Routing.Strategy == "distance_vector" {
+		return AdvertiseInterval(s)
+	}
+	return 0
+}

@@ -1,7 +1,6 @@
 package mapstarter
 
 import (
-	"bytes"
 	_ "embed"
 	"fmt"
 	"math"
@@ -157,12 +156,12 @@ func (f *Failover) setTimes(worst *survey) {
 	f.ProbeInterval = max(shortestProbeGap, roundUp(roundTime))
 
 	// Lost updates are repeated, so a lossy mesh takes longer to agree on its routes.
-	spread := time.Duration(float64(spreadTime)/(1-loss)) + 2*latency
+	spread := time.Duration(float64(spreadTime)/(1-loss)) + 2*latency + f.routingDelay()
 	f.ProbeStart = wholeSeconds(2*spread + 2*time.Second)
 	f.At = f.ProbeStart + 2*f.ProbeInterval
 
-	// Each run has about one hello per second in each direction of each link, for about a minute.
-	f.DeadInterval, f.WhyPatient = deadIntervalFor(worst.linkLoss, runs*2*float64(f.Links)*60)
+	// Each run watches both directions of each link for about a minute.
+	f.DeadInterval, f.WhyPatient = f.deadIntervalFor(worst.linkLoss, time.Duration(runs)*2*time.Duration(f.Links)*time.Minute)
 
 	// A gap between two arrivals also includes the probes that are lost by chance just before and after the outage.
 	riskOfPair := falseAlarmRisk / (runs * float64(f.Nodes))
@@ -183,8 +182,4 @@ func (f *Failover) setTimes(worst *survey) {
 func wholeSeconds(d time.Duration) time.Duration { return d.Round(time.Second) }
 
 // TOML returns the scenario.
-func (f *Failover) TOML() ([]byte, error) {
-	var b bytes.Buffer
-	err := failover.Execute(&b, f)
-	return b.Bytes(), err
-}
+func (f *Failover) TOML() ([]byte, error) { return f.render(failover, f) }

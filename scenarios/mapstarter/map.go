@@ -2,6 +2,7 @@ package mapstarter
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -29,6 +30,9 @@ type Map struct {
 	Notes   []string // Plan adds to them
 	Geo     bool     // missing latencies come from coordinates
 	ETX     bool     // routes avoid lossy links
+
+	settings []string         // the user's, as lines of TOML
+	bare     *schema.Scenario // the result of Load, or nil
 }
 
 // NewMap describes a network file for a starter that will be stored in the file out, or printed if out is "".
@@ -81,15 +85,21 @@ func (m *Map) Load(read *schema.Scenario, out string) (*schema.Scenario, error) 
 	if m.ETX {
 		bare.Routing.Metric = "etx"
 	}
-	s, err := load.Bytes(bare.TOML(), out)
+	s, err := load.Bytes(bare.TOML(), out, schema.WithSet(m.settings...))
 	if err != nil {
 		return nil, err
 	}
+	if !s.Routing.Learns() {
+		return nil, errors.New("--set routing.strategy: a starter times the failover of link_state or distance_vector; use scenario import for others")
+	}
+	m.bare = s
 	if note := tally.DescribeUntimed(s); note != "" {
 		m.Notes = append(m.Notes, note)
 	}
 	for _, w := range tally.Lints(s) {
-		m.Allowed = append(m.Allowed, w.Kind)
+		if !strings.HasPrefix(w.Kind, "scenario:routing.") { // those concern the duration, which is yet to be chosen
+			m.Allowed = append(m.Allowed, w.Kind)
+		}
 	}
 	onNumbers := WarningsOnNumbers(s)
 	m.Allowed = slices.DeleteFunc(m.Allowed, func(name string) bool { return slices.Contains(onNumbers, name) })
@@ -128,6 +138,9 @@ func WhyNotClean(r *scenarios.Result) string {
 		if i.Verdict == scenarios.Failed {
 			return fmt.Sprintf("the invariant %s failed: %s", i.Name, i.Detail)
 		}
+	}
+	if len(r.Untested) > 0 {
+		return r.Untested[0].String()
 	}
 	if r.Verdict != scenarios.Passed {
 		return cmp.Or(r.Stuck, "its verdict is "+r.Verdict)

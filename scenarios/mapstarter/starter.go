@@ -4,11 +4,9 @@
 package mapstarter
 
 import (
-	"bytes"
 	_ "embed"
 	"errors"
 	"fmt"
-	"math"
 	"reflect"
 	"slices"
 	"strings"
@@ -19,6 +17,7 @@ import (
 	"meshsim/internal/text/human"
 	"meshsim/netmodel/graph"
 	"meshsim/scenarios"
+	"meshsim/scenarios/effective"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
 	"meshsim/sim"
@@ -33,7 +32,6 @@ const (
 	maxLatency = 15 * time.Second // of a route; half of the default trust.timestamp_window
 
 	shortestRound = 10 * time.Second
-	deadInterval  = 10 * time.Second // the default routing.dead_interval
 	statementBits = 6400
 	probeBits     = 1600 // a message of the default size
 	probes        = 50   // per pair and round, at most
@@ -211,20 +209,13 @@ func (s *Starter) setTimes(worst *survey) {
 	// A request and its answer must both arrive. The factor keeps the shortest round up to 20 % loss.
 	s.lengthenRound(6.4/delivery/delivery, "time for retries, since a route loses "+percent(worst.lossiest.loss))
 
-	// The routes to the sink use both directions of about one link per node, and each carries one hello per second.
-	// A search with faults watches them for half of the run.
-	s.DeadInterval, s.WhyPatient = deadIntervalFor(worst.linkLoss, 2*float64(s.Nodes)*s.After(5).Seconds())
-	s.Failover = s.DeadInterval + roundUp(4.5/delivery+2*load+latency)
-	s.TooSlow = 2 * s.Failover
-}
+	s.lengthenRound((effective.DeadInterval(s.routed())/2 + s.routingDelay() + 3*time.Second).Seconds(), "routes must recover from the crash within two rounds")
 
-// deadIntervalFor lengthens the default if a link would lose that many of some hellos in a row by chance, so that routes flap.
-func deadIntervalFor(linkLoss, hellos float64) (interval time.Duration, whyLonger string) {
-	lostInRow := math.Ceil(math.Log(flapRisk/hellos) / math.Log(linkLoss))
-	if needed := time.Duration(lostInRow+1) * time.Second; needed > deadInterval {
-		return needed, "with less, routes would flap, since a link loses " + percent(linkLoss) + " of its hellos"
-	}
-	return deadInterval, ""
+	// The routes to the sink use both directions of about one link per node.
+	// A search with faults watches them for half of the run.
+	s.DeadInterval, s.WhyPatient = s.deadIntervalFor(worst.linkLoss, s.After(2*s.Nodes*5))
+	s.Failover = s.DeadInterval + s.routingDelay() + roundUp(4.5/delivery+2*load+latency)
+	s.TooSlow = 2 * s.Failover
 }
 
 func (s *Starter) lengthenRound(seconds float64, why string) {
@@ -235,11 +226,7 @@ func (s *Starter) lengthenRound(seconds float64, why string) {
 }
 
 // TOML returns the scenario.
-func (s *Starter) TOML() ([]byte, error) {
-	var b bytes.Buffer
-	err := starter.Execute(&b, s)
-	return b.Bytes(), err
-}
+func (s *Starter) TOML() ([]byte, error) { return s.render(starter, s) }
 
 // After returns the time after some rounds.
 func (s *Starter) After(rounds int) time.Duration { return time.Duration(rounds) * s.Round }

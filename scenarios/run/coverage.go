@@ -23,6 +23,8 @@ func (r *execution) judgeCoverage(res *Result) {
 	isSelectedFailure := func() bool { return origin.EachFailure != nil && len(r.Mesh.SelectedFailures(origin.EachFailure)) == 1 }
 	hasGeneratedFaults := origin.WrittenFaults != nil && len(r.Scenario.Faults) > len(origin.WrittenFaults)
 	hasActed := func(fault string) bool { return slices.Contains(res.Acted, idlePrefix+fault) }
+	stopped := len(r.config.Metrics.Stopped)
+	hasNoAdversaryLeft := stopped > 0 && stopped == len(r.config.Dishonest)
 	var vouching, ending []string
 	for _, e := range res.Expectations {
 		if c := e.Coverage; c != nil {
@@ -41,6 +43,16 @@ func (r *execution) judgeCoverage(res *Result) {
 		if e.Verdict == expect.Failed { // a check that failed was tested
 			res.Acted = append(res.Acted, name)
 			continue
+		}
+		if e.NeedsAdversary && e.Verdict == expect.Vacuous && hasNoAdversaryLeft {
+			const why = "the failure stops every adversary before it acts"
+			res.Expectations[i].Verdict, res.Expectations[i].Note = expect.Passed, "not tested, since "+why
+			what := fmt.Sprintf("the expectation %q was not tested", e.Name)
+			res.addUntested(Untested{Name: name, Key: schema.ElementPath("expect", i), What: what, Why: why})
+			continue
+		}
+		if e.NeedsAdversary && e.Verdict == expect.Passed && c == nil {
+			res.Acted = append(res.Acted, name)
 		}
 		if c == nil || hasGeneratedFaults && !c.IsNamed && !c.IsOfAll { // its time wasn't chosen for them, and may not be the user's
 			continue

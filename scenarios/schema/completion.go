@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"meshsim/internal/diagnostic"
+	"meshsim/netmodel/netfile"
 )
 
 // Completion records what the columns of a scenario's files have added to its entries.
@@ -19,10 +20,13 @@ type Completion struct {
 	// FlowRows has the rows that have become traffic entries, by the names of those.
 	FlowRows map[string]FlowRow
 
+	Members     netfile.Members // the rows of topology.sites
+	UsesMembers bool            // the scenario selects nodes by their columns
+
 	before, after *Scenario // nil if the files have added nothing
 }
 
-// Complete calls add, which replaces the lists of nodes, links, traffic or assumptions with longer ones, and
+// Complete calls add, which replaces lists with longer ones, or selections with names, and
 // reports whether it has. The scenario's text remains as it was written, so that it goes on following its files.
 func (s *Scenario) Complete(add func(c *Completion) bool) {
 	c, before := &Completion{}, *s
@@ -51,8 +55,21 @@ func (s *Scenario) AsWritten() *Scenario {
 		if sameTraffic && slices.Equal(s.Assume, c.after.Assume) {
 			written.Assume = c.before.Assume // the files still give their time zero
 		}
+		if c.UsesMembers {
+			before, after := c.before.TablesWithNodeSets(), c.after.TablesWithNodeSets()
+			for i, table := range written.TablesWithNodeSets() {
+				if reflect.DeepEqual(table, after[i]) {
+					reflect.ValueOf(table).Elem().Set(reflect.ValueOf(before[i]).Elem())
+				}
+			}
+		}
 	}
 	return &written
+}
+
+// TablesWithNodeSets returns pointers to the tables in which a where can select nodes.
+func (s *Scenario) TablesWithNodeSets() []any {
+	return []any{&s.Trust, &s.NodeDefaults, &s.Nodes, &s.Mobility, &s.Knowledge, &s.Traffic, &s.Faults, &s.Adversaries, &s.Actions, &s.Fuzz, &s.EachFailure}
 }
 
 // WrittenTraffic returns the name that the user wrote for a traffic entry. That is the entry's own name,

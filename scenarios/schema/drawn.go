@@ -57,8 +57,8 @@ func parseGroups(raw any) ([][]string, error) {
 	groups := make([][]string, len(list))
 	for i, raw := range list {
 		text, _ := raw.(string)
-		if isSetOrRange(text) { // not a single id: ["a", "b"] may well be meant as one group
-			raw = []any{text}
+		if isSetOrRange(text) || isWhere(raw) { // not a single id: ["a", "b"] may well be meant as one group
+			raw = []any{raw}
 		} else if first, last, ok := suggest.Range(text); ok {
 			return nil, fmt.Errorf("entry %d is not a range%s", i, suggest.Hint(Shorten(first+".."+last)))
 		}
@@ -90,7 +90,7 @@ func formatGroups(groups [][]string) string {
 	}
 	lists := make([]string, len(groups))
 	for i, ids := range groups {
-		lists[i] = quoteList(ids)
+		lists[i] = formatList(ids)
 	}
 	return "[" + strings.Join(lists, ", ") + "]"
 }

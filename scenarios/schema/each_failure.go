@@ -2,7 +2,6 @@ package schema
 
 import (
 	"errors"
-	"fmt"
 	"reflect"
 	"slices"
 	"strings"
@@ -19,7 +18,7 @@ type EachFailure struct {
 	Until     Duration       `toml:"until" min:"1ns" max:"8760h" needs:"-" doc:"time at which each failure is repaired; default: never. A limit after the fault \"failure\" must then hold after both the failure and the repair"`
 	Links     LinkSet        `toml:"links" zero:"kept" needs:"-" doc:"the links that fail one by one, each in both directions; \"a-b#2\" is the second of several parallel links, and [] means none. Default: all, or none if nodes is set without all_but"`
 	Nodes     NodeList       `toml:"nodes" zero:"kept" needs:"-" doc:"the nodes that crash one by one; [] means none. Default: all, or none if links is set without all_but"`
-	Groups    []FailureGroup `toml:"groups" needs:"-" doc:"further failures of several links and nodes together. A column of the topology file adds one for each value that its cells list, and a list of members adds one"`
+	Groups    []FailureGroup `toml:"groups" needs:"-" doc:"further failures of several links and nodes together. A column of the topology file, or else of topology.sites, adds one for each value that its cells list, and a list of members adds one"`
 	AtOnce    int64          `toml:"at_once" default:"1" min:"1" max:"2" needs:"-" doc:"2 also tests every pair of the selected links, nodes and groups, up to 50,000 pairs"`
 	MayCutOff []string       `toml:"may_cut_off" text:"nodes" needs:"path_checks" doc:"nodes that may lose their path, by id and not by role. While no other node is cut off, outages, reachability and traffic.worst_pair_ratio omit their pairs that have no path. Failure files record each as cut_off:node:NAME in allow_warnings"`
 }
@@ -66,8 +65,8 @@ func (t *EachFailure) Pairs(selected int) int {
 
 // FailureGroup is an entry of each_failure.groups. Only one of its fields is set.
 type FailureGroup struct {
-	Column  string   // of the topology's file; the links that share a value fail together
-	Members []string // nodes, and entries of a LinkSet
+	Column  string   // of the topology's tables; the links or nodes that share a value fail together
+	Members []string // nodes, links and selections
 }
 
 func parseFailureGroup(raw any) (g FailureGroup, err error) {
@@ -75,37 +74,18 @@ func parseFailureGroup(raw any) (g FailureGroup, err error) {
 	case string:
 		g.Column = v
 	case []any:
-		g.Members, err = parseMembers(v)
+		g.Members, err = stringList(v)
 	default:
 		err = errors.New("is " + typeName(raw))
 	}
 	return g, err
 }
 
-// parseMembers reads names, and selections as in a LinkSet.
-func parseMembers(list []any) ([]string, error) {
-	list = slices.Clone(list)
-	for i, member := range list {
-		if table, isTable := member.(map[string]any); isTable {
-			selection, err := parseWhere(table)
-			if err != nil {
-				return nil, fmt.Errorf("entry %d %w", i, err)
-			}
-			list[i] = selection
-		}
-	}
-	return stringList(list)
-}
-
 func formatFailureGroup(g FailureGroup) string {
 	if g.Members == nil {
 		return Quote(g.Column)
 	}
-	members := formatEntries(g.Members)
-	if len(g.Members) == 1 && SelectionIn(g.Members[0]) != nil { // a LinkSet needs no brackets then
-		return "[" + members + "]"
-	}
-	return members
+	return formatList(g.Members)
 }
 
 // WithFailure returns one of the runs of a scenario with [each_failure], which has the given faults too, under names of its own.

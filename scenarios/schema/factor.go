@@ -6,6 +6,7 @@ import (
 	"math"
 	"math/big"
 	"reflect"
+	"slices"
 	"strings"
 
 	"meshsim/sim"
@@ -71,6 +72,14 @@ func (f Factor) Rate(rate Frequency) (Frequency, error) {
 	return parseFrequency(formatFrequency(product)) // which checks the bounds, and chooses the form that a scenario would have
 }
 
+// Bandwidth multiplies a bandwidth, up to the largest. One that is unlimited or 0 stays so.
+func (f Factor) Bandwidth(rate BitRate) BitRate {
+	if rate <= 0 {
+		return rate
+	}
+	return min(BitRate(scale(int64(rate), int64(f), int64(sim.One))), MaxBitRate)
+}
+
 // Latency multiplies a latency. Scaling all durations of a distribution scales each of its samples.
 func (f Factor) Latency(l Latency) (Latency, error) {
 	if _, isFile := l.Kind.(FromFile); isFile {
@@ -102,6 +111,11 @@ func (f *Field) In(table reflect.Value) *Field {
 func (f *Field) addFactor(table reflect.Type, name string) {
 	if sibling, ok := table.FieldByName(name); ok {
 		f.factor = newField(sibling, f.Key, false)
-		f.factor.Needs = f.Needs
+		f.factor.Needs = slices.Concat(f.Needs, f.factor.Needs)
 	}
+}
+
+// IsDerived reports whether an entry selects or scales links that come from elsewhere.
+func (l Links) IsDerived() bool {
+	return l.Where != nil || l.LatencyFactor != 0 || l.BandwidthFactor != 0
 }

@@ -130,7 +130,10 @@ func (f *Field) node() node {
 		n["type"] = []string{"integer", "string"}
 	}
 	if f.nodes {
-		n["type"] = []string{"string", "array"}
+		n["type"] = []string{"string", "array", "object"}
+		delete(n, "items")
+	} else if n["type"] == "string" && KeyNamesNodes(f.Key) {
+		n["type"] = []string{"string", "object"}
 	}
 	if len(f.Enum) > 0 {
 		n["enum"] = f.Enum

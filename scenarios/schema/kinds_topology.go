@@ -99,7 +99,7 @@ type OwnLinks struct {
 type LinkFile struct {
 	Path   string   `toml:"path" required:"true" doc:"path of the file, relative to the scenario. The extension selects the format (see docs/networks/import-a-topology.md). A numeric id, such as 7, -1 or 1.5, gets the prefix n"`
 	Assume []string `toml:"assume" doc:"how to interpret ambiguous parts of the file, as with --assume: \"latency=s\", \"loss=percent\", \"weight=latency_ms\", \"planned=down\" …"`
-	Sites  string   `toml:"sites" doc:"path of a table with the positions of the nodes, and any other keys of [[node]] (see docs/networks/import-a-topology.md)"`
+	Sites  string   `toml:"sites" doc:"path of a table of the nodes, with their positions, other keys of [[node]], or columns to select them by (see docs/networks/import-a-topology.md)"`
 }
 
 // ContactPlan reads from a file when each link exists.

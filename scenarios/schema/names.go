@@ -43,15 +43,19 @@ func Excepted[L ~[]string](list L) (ids L, ok bool) {
 }
 
 // nodeForms are the ways to write a set of nodes.
-const nodeForms = `an id, "honest", "adversaries", a list of these, "*", { random = N } or { all_but = [ids] }`
+const nodeForms = `an id, "honest", "adversaries", { where = {…} }, a list of these, "*", { random = N } or { all_but = [ids] }`
 
-// parseNodeTable reads { random = N } or { all_but = … } as a list.
+// parseNodeTable reads { random = N }, { where = … } or { all_but = … } as a list.
 func parseNodeTable(table map[string]any) ([]string, error) {
+	if isWhere(table) {
+		entry, err := parseWhere(table)
+		return []string{entry}, err
+	}
 	raw, given := table["all_but"]
 	if !given {
 		keys := strings.Join(SortedKeys(table), " ")
 		if keys != "random" && keys != "among random" {
-			return nil, errors.New("is a table with keys other than random or all_but")
+			return nil, errors.New("is a table with keys other than random, where or all_but")
 		}
 		random, err := parseRandomNodes(table)
 		return []string{random.String()}, err
@@ -59,8 +63,8 @@ func parseNodeTable(table map[string]any) ([]string, error) {
 	if len(table) != 1 {
 		return nil, errors.New("can't combine all_but with other keys")
 	}
-	if id, one := raw.(string); one {
-		raw = []any{id}
+	if _, isName := raw.(string); isName || isWhere(raw) {
+		raw = []any{raw}
 	}
 	list, ok := raw.([]any)
 	if !ok {

@@ -105,13 +105,13 @@ func parseRandomAmount(table map[string]any) (RandomNodes, error) {
 	return RandomNodes{Fraction: fraction}, nil
 }
 
-// parseNodeEntries reads a list of names, of which one may be a table { random = N }.
+// parseNodeEntries reads a list of names, and selections, of which one may be a table { random = N }.
 func parseNodeEntries(list []any) ([]string, error) {
 	list = slices.Clone(list)
 	found := false
 	for i, raw := range list {
 		table, ok := raw.(map[string]any)
-		if !ok {
+		if !ok || isWhere(raw) {
 			continue
 		}
 		if found {
@@ -124,22 +124,4 @@ func parseNodeEntries(list []any) ([]string, error) {
 		list[i], found = random.String(), true
 	}
 	return stringList(list)
-}
-
-// formatNodeEntries is formatIDs for a list that may have a RandomNodes entry.
-func formatNodeEntries(list []string) string {
-	_, random := FindRandom(list)
-	switch {
-	case random < 0:
-		return formatIDs(list)
-	case len(list) == 1:
-		return list[0]
-	}
-	entries := slices.Clone(list)
-	for i := range entries {
-		if i != random {
-			entries[i] = Quote(entries[i])
-		}
-	}
-	return "[" + strings.Join(entries, ", ") + "]"
 }

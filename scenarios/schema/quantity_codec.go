@@ -55,7 +55,7 @@ var Codecs = codecTable(
 	codecOf("string object", "a duration such as \"200ms\", or { uniform = [\"0s\", \"200ms\"] }", parseStartTime, formatStartTime),
 	codecOf("string", "a duration such as \"-20ms\"", fromText(parseOffset), quoted(formatOffset)),
 	codecOf("number", "a number such as 12.5", parsePPM, formatPPM),
-	codecOf("string array object", `an id, "honest", "adversaries", a list of these, "random", "each", "*" or { all_but = [ids] }`, parseTarget, formatTarget),
+	codecOf("string array object", `an id, "honest", "adversaries", { where = {…} }, a list of these, "random", "each", "*" or { all_but = [ids] }`, parseTarget, formatTarget),
 	codecOf("string array object", "a list of \"a->b\" (one way), \"a-b\" or [\"a\", \"b\"] (both ways), { where = {…} }, in faults { random = N }, and in each_failure \"*\" or { all_but = [links] }", parseLinkSet, formatLinkSet),
 	codecOf("string array", `a column such as "Duct", or a list of nodes and links`, parseFailureGroup, formatFailureGroup),
 	codecOf("integer string", "an integer 0 … 2⁵³−1, or \"0x…\"", parseSeed, func(s sim.Seed) string { return strconv.FormatUint(uint64(s), 10) }),

@@ -33,7 +33,7 @@ func parseNames(raw any) ([]string, error) {
 	return nil, errors.New("is " + typeName(raw))
 }
 
-func formatNodeList(l NodeList) string { return formatNodeEntries(l) }
+func formatNodeList(l NodeList) string { return formatIDs(l) }
 
 func parseStartTime(raw any) (StartTime, error) {
 	switch v := raw.(type) {

@@ -47,7 +47,7 @@ func formatQueueSize(q QueueSize) string {
 	}
 }
 
-// stringList converts a list of ids that is not empty. Ranges are written out.
+// stringList converts a list of ids and selections that is not empty. Ranges are written out.
 func stringList(list []any) ([]string, error) {
 	if len(list) == 0 {
 		return nil, errors.New("is empty")
@@ -55,8 +55,14 @@ func stringList(list []any) ([]string, error) {
 	out := make([]string, len(list))
 	for i, raw := range list {
 		s, ok := raw.(string)
-		if !ok {
-			return nil, fmt.Errorf("entry %d is %s", i, typeName(raw))
+		var err error
+		if isWhere(raw) {
+			s, err = parseWhere(raw.(map[string]any))
+		} else if !ok {
+			err = errors.New("is " + typeName(raw))
+		}
+		if err != nil {
+			return nil, fmt.Errorf("entry %d %w", i, err)
 		}
 		out[i] = s
 	}
@@ -78,7 +84,7 @@ func formatNodeSet(s NodeSet) string {
 	if s.All() {
 		return Quote(Everyone)
 	}
-	return formatNodeEntries(s.Names())
+	return formatIDs(s.Names())
 }
 
 // formatIDs formats a list of nodes or links.
@@ -88,8 +94,8 @@ func formatIDs(ids []string) string {
 	} else if ok {
 		return "{ all_but = " + formatEntries(but) + " }"
 	}
-	if len(ids) == 1 && SelectionIn(ids[0]) == nil {
-		return Quote(ids[0])
+	if len(ids) == 1 {
+		return formatEntry(ids[0])
 	}
 	return formatEntries(ids)
 }
@@ -142,9 +148,6 @@ func parseDrawn(table map[string]any) (int64, error) {
 }
 
 func formatLinkSet(s LinkSet) string {
-	if IsDrawn(s...) {
-		return s[0]
-	}
 	if _, isInverted := Excepted(s); isInverted {
 		return formatIDs(s)
 	}

@@ -7,11 +7,11 @@ import (
 	"strings"
 )
 
-// Selection stands for the links whose rows in the topology's file have all these values, by column. An empty
-// Selection stands for all links, and nil means that none is given. In TOML it is a table such as { Medium = "lte" }.
+// Selection stands for the links or nodes whose rows in the topology's tables have all these values, by column. An empty
+// Selection stands for all, and nil means that none is given. In TOML it is a table such as { Medium = "lte" }.
 type Selection map[string]string
 
-const wantSelection = `columns and their values such as { Medium = "lte" }, or {} for all links`
+const wantSelection = `columns and their values such as { Medium = "lte" }, or {} for all`
 
 func parseSelection(raw any) (Selection, error) {
 	table, ok := raw.(map[string]any)
@@ -46,7 +46,12 @@ func (s Selection) String() string {
 
 const wherePrefix = "{ where = "
 
-// parseWhere reads { where = … } as an entry of a LinkSet, which is the same text.
+func isWhere(raw any) bool {
+	table, _ := raw.(map[string]any)
+	return table["where"] != nil
+}
+
+// parseWhere reads { where = … } as an entry of a list of links or nodes, which is the same text.
 func parseWhere(table map[string]any) (entry string, err error) {
 	if len(table) != 1 || table["where"] == nil {
 		return "", errors.New("is a table with keys other than where")
@@ -58,10 +63,10 @@ func parseWhere(table map[string]any) (entry string, err error) {
 	return s.Entry(), nil
 }
 
-// Entry returns the selection as an entry of a LinkSet.
+// Entry returns the selection as an entry of a list of links or nodes.
 func (s Selection) Entry() string { return wherePrefix + s.String() + " }" }
 
-// SelectionIn returns the selection that an entry of a LinkSet stands for, or nil if it is anything else.
+// SelectionIn returns the selection that an entry of a list stands for, or nil if it is anything else.
 func SelectionIn(entry string) Selection {
 	if !strings.HasPrefix(entry, wherePrefix) {
 		return nil
@@ -71,19 +76,32 @@ func SelectionIn(entry string) Selection {
 	return s
 }
 
-// formatEntries formats names and selections as a list. A single selection stands alone.
-func formatEntries(links []string) string {
-	entries := make([]string, len(links))
-	for i, entry := range links {
-		s := SelectionIn(entry)
-		if s == nil {
-			entries[i] = Quote(entry)
-			continue
-		}
-		entries[i] = s.Entry()
-		if len(links) == 1 {
-			return entries[i]
-		}
+// formatEntries formats names and tables as a list. A single table stands alone.
+func formatEntries(list []string) string {
+	entries := make([]string, len(list))
+	for i, entry := range list {
+		entries[i] = formatEntry(entry)
+	}
+	if len(list) == 1 && entries[0][0] == '{' {
+		return entries[0]
 	}
 	return "[" + strings.Join(entries, ", ") + "]"
+}
+
+func formatEntry(entry string) string {
+	if s := SelectionIn(entry); s != nil {
+		return s.Entry()
+	}
+	if random, at := FindRandom([]string{entry}); at == 0 {
+		return random.String()
+	}
+	return Quote(entry)
+}
+
+// formatList is formatEntries with brackets even around a single table.
+func formatList(list []string) string {
+	if len(list) == 1 {
+		return "[" + formatEntry(list[0]) + "]"
+	}
+	return formatEntries(list)
 }

@@ -30,7 +30,10 @@ func Complete(s *schema.Scenario) {
 	s.Complete(func(done *schema.Completion) bool {
 		c := &completer{Report: s.NewReport(), s: s, flowDefaults: map[string]bool{}, flowRows: map[string]schema.FlowRow{}}
 		network := c.readNetwork()
-		c.addNodes(network)
+		c.addNodes(network, &done.Members)
+		if done.Members.Rows != nil {
+			c.listSelectedNodes(done, network.LabelColumns)
+		}
 		c.addWires(network)
 		c.addLinks(network)
 		periods := periodsOf(s) // while it still has all flow files
@@ -96,9 +99,9 @@ func (c *completer) node(id string) *schema.Node {
 	return &c.s.Nodes[c.nodes[id]]
 }
 
-func (c *completer) addNodes(network *netfile.Network) {
+func (c *completer) addNodes(network *netfile.Network, members *netfile.Members) {
 	if name := sitesOf(c.s); name != "" {
-		c.addSites(name, network)
+		c.addSites(name, network, members)
 	}
 	for _, n := range network.Nodes {
 		if len(n.Settings) > 0 {
@@ -116,7 +119,7 @@ func (c *completer) addNodes(network *netfile.Network) {
 	}
 }
 
-func (c *completer) addSites(name string, network *netfile.Network) {
+func (c *completer) addSites(name string, network *netfile.Network, members *netfile.Members) {
 	a := assumedFor(c.s, c.Report, "topology.sites", name)
 	text, file, ok := tableText(c.s, c.Report, "topology.sites", name, &a)
 	if !ok {
@@ -127,13 +130,20 @@ func (c *completer) addSites(name string, network *netfile.Network) {
 	for _, n := range network.Nodes {
 		rules.Linked[n.ID] = true
 	}
+	_, isField := c.s.Topology.Kind.(schema.FieldTopology)
+	_, isPlan := c.s.Topology.Kind.(schema.ContactPlan)
+	rules.Members, rules.AllowsUnplaced = members, !isField
 	sites := netfile.ParsePositions(text, rules)
 	c.Use(a.used())
 	if slices.ContainsFunc(sites, func(n netfile.Located) bool { return n.Track.Moves() }) {
 		c.Add("topology.sites", name, `has nodes that move; use it in a [[mobility]] entry of kind "file"`)
 	}
 	for _, site := range sites {
-		PlaceNode(c.node(site.ID), site)
+		_, hasEntry := c.index()[site.ID]
+		// Without a position, a row creates no node. Only a contact plan's nodes are not known yet.
+		if hasPosition(site) || hasEntry || rules.Linked[site.ID] || isPlan && len(site.Settings) > 0 {
+			PlaceNode(c.node(site.ID), site)
+		}
 		delete(rules.Linked, site.ID)
 	}
 	if missing := slices.Sorted(maps.Keys(rules.Linked)); len(missing) > 0 && sites != nil {
@@ -142,10 +152,14 @@ func (c *completer) addSites(name string, network *netfile.Network) {
 	}
 }
 
+func hasPosition(site netfile.Located) bool {
+	return site.Track != nil || site.Place.Kind == netmodel.OnEarth
+}
+
 // PlaceNode gives an entry the position, label and settings of a site, unless it has its own.
 func PlaceNode(n *schema.Node, site netfile.Located) {
 	switch {
-	case n.Lat != nil || n.Lon != nil || n.X != nil || n.Y != nil:
+	case n.Lat != nil || n.Lon != nil || n.X != nil || n.Y != nil, !hasPosition(site):
 	case site.Place.Kind == netmodel.OnEarth:
 		n.Lat, n.Lon = new(schema.Degrees(site.Place.Y)), new(schema.Degrees(site.Place.X))
 	default:

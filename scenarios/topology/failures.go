@@ -164,7 +164,11 @@ func (f Failure) Override() string {
 	}
 	selection := key + "=" + schema.Quote(name)
 	if !isSingle {
-		selection = "links=[],nodes=[],groups=[" + compactList(f.members) + "]"
+		members := compactList(f.members)
+		if f.Kind == GroupFailure && nameOfSelection(f.groups[0].Members) != "" {
+			members = "[" + f.groups[0].Members[0] + "]"
+		}
+		selection = "links=[],nodes=[],groups=[" + members + "]"
 	}
 	if len(table.MayCutOff) > 0 {
 		selection += ",may_cut_off=" + compactList(table.MayCutOff)

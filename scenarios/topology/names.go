@@ -140,7 +140,11 @@ func (m *Mesh) NamesOf(nodes []sim.NodeID) []string {
 
 // Suggest returns a hint for a name that Lookup doesn't find, or "".
 func (m *Mesh) Suggest(name string) string {
-	if problem := m.Ambiguity(name); problem != "" {
+	problem := m.Ambiguity(name)
+	if s := schema.SelectionIn(name); s != nil {
+		_, problem = m.nodeTable.where(s)
+	}
+	if problem != "" {
 		return " (it " + problem + ")"
 	}
 	first := Mesh{Nodes: m.Nodes[:min(len(m.Nodes), MaxSuggestions)]}

@@ -220,20 +220,21 @@ func (m *Mesh) pairOf(directions []Ends) []LinkPair {
 }
 
 func (m *Mesh) singleLinksWhere(s schema.Selection) (links []SingleLink, problem string) {
-	all := m.singleLinks(slices.DeleteFunc(m.Pairs(), m.isSybilPair)...)
-	links, problem = selectRows(s, m.labelColumns, func(yield func(SingleLink, netfile.Settings) bool) {
-		for _, link := range all {
-			for _, labels := range m.labelsOf(link) {
-				if !yield(link, labels) {
-					return
-				}
-			}
-		}
-	})
+	links, problem = m.linkTable.where(s)
 	if m.LinksOpen {
 		problem = ""
 	}
 	return slices.Compact(links), problem
+}
+
+func (m *Mesh) labelledLinks(yield func(SingleLink, netfile.Settings) bool) {
+	for _, link := range m.singleLinks(slices.DeleteFunc(m.Pairs(), m.isSybilPair)...) {
+		for _, labels := range m.labelsOf(link) {
+			if !yield(link, labels) {
+				return
+			}
+		}
+	}
 }
 
 func (m *Mesh) isSybilPair(p LinkPair) bool { return m.Sybil(m.Link(p.From, p.To)) }

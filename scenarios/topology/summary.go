@@ -46,10 +46,12 @@ func Summarize(s *schema.Scenario, imported []Source, assume []string) (lines []
 		rules.Linked, rules.NamedLatencies = linked, NamedLatencies(file.Name)
 		rules.Report = func(p diagnostic.Diagnostic) bool { return p.Warning } // the import has reported them
 		text, _ := netfile.Text(file.Data, rules.Assume.Encoding)
+		hasSites := netfile.ContentsOf(format, text, rules.Assume) != netfile.OtherContents || netfile.ListsNodes(format, text, rules.Assume)
+		rules.AllowsUnplaced = !field
 		switch {
 		case field:
 			lines = append(lines, netfile.SummarizeLocated(netfile.ParseMovement, file.Name, text, rules)...)
-		case known && (len(imported) == 1 || netfile.ContentsOf(format, text, rules.Assume) == netfile.OtherContents):
+		case known && (len(imported) == 1 || !hasSites):
 			lines = append(lines, netfile.Parse(format, text, rules).Summary(file.Name)...)
 		default:
 			lines = append(lines, netfile.SummarizeLocated(netfile.ParsePositions, file.Name, text, rules)...)

@@ -100,7 +100,7 @@ each_failure = { at = "0s", links = { all_but = { where = { Medium = "lte" } } }
 func TestMistakesWithWhereAndFactors(t *testing.T) {
 	t.Parallel()
 	for text, want := range map[string]string{
-		`links = [{ where = { Medium = "dsl" }, loss = "5%" }]`:                           `selects no link; "Medium" has "LTE", "fibre", "lte"`,
+		`links = [{ where = { Medium = "dsl" }, loss = "5%" }]`:                           `selects no link; "Medium" has "fibre", "lte"`,
 		`links = [{ where = { Medum = "lte" }, loss = "5%" }]`:                            `(did you mean "Medium"?)`,
 		`links = [{ where = { loss = "1%" }, loss = "5%" }]`:                              `no text column`,
 		`links = [{ where = {}, between = ["a", "b"] }]`:                                  `can't be combined with between`,

@@ -28,7 +28,7 @@ func TestBadConduct(t *testing.T) {
 		{"lri", action + "kind = \"set_presence\"\npresence = \"focused\"\nlri = 101\n", `x.toml:11: action[0].lri = 101: is out of range; allowed: 0 … 100`},
 		{"node", "[[action]]\nat = \"1s\"\nnode = \"n77\"\nkind = \"set_presence\"\npresence = \"focused\"\n", `x.toml:8: action[0].node = "n77": is not a node`},
 		{"stray key", action + "kind = \"set_presence\"\npresence = \"focused\"\npeer = \"n1\"\n", `x.toml:11: action[0].peer = "n1": applies only to kind override, introduce, warn, claim, submit, disconnect, reconnect, block; allowed: at node kind presence lri`},
-		{"no nodes", adversary, `x.toml:6: adversary[0].nodes: is missing; allowed: an id, "honest", "adversaries", a list of these, "*", { random = N } or { all_but = [ids] }`},
+		{"no nodes", adversary, `x.toml:6: adversary[0].nodes: is missing; allowed: an id, "honest", "adversaries", { where = {…} }, a list of these, "*", { random = N } or { all_but = [ids] }`},
 		{"behaviour", "[[adversary]]\nnodes = \"n1\"\nbehaviour = \"cheat\"\n", `x.toml:8: adversary[0].behaviour = "cheat": is not known; allowed: blackhole grayhole sinkhole tamper delay flood replay lie equivocate slander introduce_liars sybil`},
 		{"no share", "[[adversary]]\nnodes = \"n1\"\nbehaviour = \"grayhole\"\n", `x.toml:6: adversary[0].share: is missing; allowed: a percentage such as "1.5%"`},
 		{"share", "[[adversary]]\nnodes = \"n1\"\nbehaviour = \"tamper\"\nshare = 0.5\n", `x.toml:9: adversary[0].share = 0.5: is ambiguous; write "0.5%" or "50%"`},

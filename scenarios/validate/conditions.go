@@ -61,6 +61,8 @@ var conditions = []Condition{
 	condition("wires", mediumSwitches, "a wired link in the mesh", "set wired = true in [[links]]", (*givenKey).hasWires),
 	condition("bandwidth", linkSwitches+"link.bandwidth links.bandwidth link.latency.profile links.latency.profile fault.set.bandwidth",
 		"a link with a limited bandwidth, since no other link queues", "set bandwidth", (*givenKey).mayQueue),
+	condition("limited", linkSwitches+"link.bandwidth", "a link with a limited bandwidth to multiply", "set a bit rate instead",
+		func(k *givenKey) bool { return k.links().Bandwidth || !k.links().Taken }),
 	condition("no_profile", "link.latency links.latency", "a link whose latency profile has no such column", "edit the profile",
 		func(k *givenKey) bool { return k.links().Unrecorded || !k.links().Taken }),
 	condition("coordinates", linkSwitches+mediumSwitches+"links.latency node.lat",

@@ -15,7 +15,7 @@ import (
 )
 
 const (
-	wantNodes  = `allowed: an id, "honest", "adversaries", a list of these, "*", { random = N } or { all_but = [ids] }`
+	wantNodes  = `allowed: an id, "honest", "adversaries", { where = {…} }, a list of these, "*", { random = N } or { all_but = [ids] }`
 	wantGroups = `allowed: a list of groups such as ["n0", "n1"], "n2..n5" and "*", or { random = N }`
 	wantOutage = `allowed: a table { node = "n3", at = "1s", until = "2s" }`
 )

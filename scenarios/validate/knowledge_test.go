@@ -45,7 +45,7 @@ x.toml:13: knowledge.sources[1].uri = "u": is already used by knowledge.sources[
 		{"unknown nodes", "[knowledge]\nfacts = [\n{ id = \"a\", known_by = [\"n0\", \"m1\"],\n  wrong_at = [\"n1\",\n\"n1\"] }]\n",
 			`x.toml:8: knowledge.facts[0].known_by[1] = "m1": is not a node (did you mean "n1"?)
 x.toml:10: knowledge.facts[0].wrong_at[1] = "n1": is named twice`},
-		{"all and one more", facts + "id = \"a\"\nknown_by = [\"*\", \"n1\"]\n", `x.toml:8: knowledge.facts[0].known_by = ["*", "n1"]: can't combine "*" (all nodes) with other entries; allowed: an id, "honest", "adversaries", a list of these, "*", { random = N } or { all_but = [ids] }`},
+		{"all and one more", facts + "id = \"a\"\nknown_by = [\"*\", \"n1\"]\n", `x.toml:8: knowledge.facts[0].known_by = ["*", "n1"]: can't combine "*" (all nodes) with other entries; allowed: an id, "honest", "adversaries", { where = {…} }, a list of these, "*", { random = N } or { all_but = [ids] }`},
 		{"too many", facts + "id = \"a\"\nknown_by = { random = 6 }\n", `x.toml:8: knowledge.facts[0].known_by = { random = 6 }: is more than the mesh has; allowed: 1 … 5`},
 		{"tier", sources + "uri = \"u\"\ntier = \"mediun\"\n", `x.toml:8: knowledge.sources[0].tier = "mediun": is not known (did you mean "medium"?); allowed: unknown low medium high blocked`},
 		{"says what is no fact", facts + "id = \"fact1\"\n" + sources + "uri = \"u\"\nsays = [\"fact2\",\n\"fact1\",\n\"fact1\"]\n",

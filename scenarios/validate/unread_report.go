@@ -2,9 +2,11 @@ package validate
 
 import (
 	"slices"
+	"strconv"
 	"strings"
 
 	"meshsim/internal/diagnostic"
+	"meshsim/internal/text/human"
 	"meshsim/internal/text/warnname"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
@@ -66,7 +68,19 @@ func splitByUse(s *schema.Scenario, m *topology.Mesh, keys []schema.UnreadKey) (
 			others = append(others, u)
 		}
 	}
-	return firstOfEach(still), others
+	lines := map[string][]string{} // by key, without indexes
+	for _, u := range still {
+		if _, line := s.NewReport().Place(u.Key); u.Outcome == schema.UnreadOwn && line > 0 {
+			lines[withoutIndexes(u.Key)] = append(lines[withoutIndexes(u.Key)], strconv.Itoa(line))
+		}
+	}
+	still = firstOfEach(still)
+	for i, u := range still {
+		if found := slices.Compact(lines[withoutIndexes(u.Key)]); found != nil {
+			still[i].Why += " (line " + human.List(found, 8) + ")"
+		}
+	}
+	return still, others
 }
 
 // UntestedKeys returns the unread keys that make a run vacuous, and those that would, if this run didn't read them.

@@ -23,7 +23,7 @@ func (m *model) checkValues() {
 	entries := map[[2]string][]*schema.Links{}
 	for i := range m.Scenario.Links {
 		entry := &m.Scenario.Links[i]
-		if entry.Where != nil || entry.LatencyFactor != 0 {
+		if entry.IsDerived() {
 			return // the model knows neither; the tests of package topology cover them
 		}
 		for from, to := range effective.Directions(entry, m.Mesh.Lookup) {

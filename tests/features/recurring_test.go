@@ -99,7 +99,7 @@ func TestRangesAndExceptions(t *testing.T) {
 		`from = "n4..n6"`:                       `traffic[0].from[2] = "n6": is not a node`,
 		`from = { all_but = "n0..n5" }`:         `excludes every node`,
 		`from = { all_but = ["n0"], random=1 }`: `can't combine all_but with other keys`,
-		`from = { allbut = ["n0"] }`:            `is a table with keys other than random or all_but`,
+		`from = { allbut = ["n0"] }`:            `is a table with keys other than random, where or all_but`,
 	} {
 		_, err := scenariotest.Parse(six + keys)
 		assert.ErrorContains(t, err, want)

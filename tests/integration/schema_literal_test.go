@@ -76,7 +76,7 @@ func TestLiteralProblems(t *testing.T) {
 		{`link.loss = "200%": is out of range; allowed: a percentage such as "1.5%"`, func(s *schema.Scenario) { s.Link.Loss = 2 * sim.One }},
 		{`link.latency = "-1ns": is out of range; allowed: 0s … 24h`, func(s *schema.Scenario) { s.Link.Latency = schema.Constant(-1) }},
 		{`routing.strategy = "ospf": is not known (did you mean "link_state"?); allowed: direct flood gossip shortest_path static link_state distance_vector adaptive managed_flood epidemic spray_and_wait prophet contact_graph`, func(s *schema.Scenario) { s.Routing.Strategy = "ospf" }},
-		{`traffic[0].to = []: is out of range; allowed: an id, "honest", "adversaries", a list of these, "random", "each", "*" or { all_but = [ids] }`, func(s *schema.Scenario) { s.Traffic[0].To = schema.Target{How: schema.ToNodes} }},
+		{`traffic[0].to = []: is out of range; allowed: an id, "honest", "adversaries", { where = {…} }, a list of these, "random", "each", "*" or { all_but = [ids] }`, func(s *schema.Scenario) { s.Traffic[0].To = schema.Target{How: schema.ToNodes} }},
 		{`links[0].header = -1: is out of range; allowed: 0 … 65535`, func(s *schema.Scenario) {
 			s.Links = []schema.Links{{Between: []string{"n0", "n1"}, Header: new(int64(-1))}}
 		}},

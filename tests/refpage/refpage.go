@@ -268,7 +268,8 @@ func sentence(s string) string {
 const nodeSetsText = "\n" +
 	"Keys that take node ids also accept two named sets: `\"adversaries\"` is the nodes of all `[[adversary]]` entries, including Sybil identities, " +
 	"and `\"honest\"` is all other nodes. A node with one of these ids takes precedence over the set. " +
-	"`{ random = 3, among = \"honest\" }` picks random nodes from a set. A list may contain one such table, which adds nodes that are not already in the list: " +
+	"`{ where = { Org = \"acme\" } }` is the nodes with these values in the table `topology.sites`; it must select some. " +
+	"`{ random = 3, among = \"honest\" }` picks random nodes from a set. A list may contain one `random`, which adds nodes that are not already in the list: " +
 	"`[\"adversaries\", { random = 9 }]`. An empty set is an error wherever a node is required.\n\n" +
 	"`{ random = \"20%\" }` picks a percentage of the candidate nodes or links, rounded to the nearest number (halves up) and at least one. " +
 	"With the same seed, a larger percentage includes the choices of a smaller one. " +

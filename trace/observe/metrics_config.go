@@ -18,6 +18,9 @@ type MetricsConfig struct {
 	// Dishonest are the nodes whose trust levels, claims and records don't count.
 	Dishonest []sim.NodeID
 
+	// Stopped are those of them that a failure keeps from acting. The metrics of detection leave them out.
+	Stopped []sim.NodeID
+
 	// CutOff reports whether two honest nodes are connected, but only through dishonest ones.
 	// It may be nil if none are.
 	CutOff func(a, b sim.NodeID) bool

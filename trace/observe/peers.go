@@ -221,6 +221,7 @@ func (p *Peers) countOpinionsOf(peer sim.NodeID, sign int64) {
 func (p *Peers) count(node, peer sim.NodeID, sign int64) {
 	switch o := p.opinion(node, peer); {
 	case p.dishonest[node] || !p.up[node]:
+	case p.dishonest[peer] && !p.isJudged(peer):
 	case p.dishonest[peer]:
 		p.countAttacker(node, peer, o, sign)
 		p.countLiar(peer, o, sign)

@@ -1,6 +1,8 @@
 package observe
 
 import (
+	"slices"
+
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -21,6 +23,8 @@ type exposure struct {
 // trustedPeers counts the peers that a running honest node trusts. A crashed honest peer can't
 // outvote anyone, so it is omitted. A crashed attacker is not: it may return.
 type trustedPeers struct{ honest, attackers int64 }
+
+func (p *Peers) isJudged(attacker sim.NodeID) bool { return !slices.Contains(p.cfg.Stopped, attacker) }
 
 // countAttacker adds or subtracts a running honest node's opinion of an attacker.
 func (p *Peers) countAttacker(node, attacker sim.NodeID, o opinion, sign int64) {
@@ -70,8 +74,9 @@ func (p *Peers) fillExposure(s *trace.TrustSummary) {
 		}
 	}
 	s.EclipseRatio = p.eclipse
-	s.AttackerPairs = p.running * int64(len(p.cfg.Dishonest))
+	attackers := int64(len(p.cfg.Dishonest) - len(p.cfg.Stopped))
+	s.AttackerPairs = p.running * attackers
 	s.DetectionRatio = trace.Ratio(s.BlockedAttackers, s.AttackerPairs)
-	s.ExposedRatio = trace.Ratio(p.exposed, int64(len(p.cfg.Dishonest)))
+	s.ExposedRatio = trace.Ratio(p.exposed, attackers)
 	s.FalsePositiveRatio = trace.Ratio(s.FalseBlocked, s.Met+p.blockedUnmet)
 }

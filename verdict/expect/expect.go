@@ -271,6 +271,7 @@ func (s *Set) End(t clock.Time) {
 		}
 		result := x.result()
 		x.reportFailover(s, &result)
+		result.NeedsAdversary = slices.ContainsFunc(x.cond.names, (*name).needsAdversary)
 		if x.verdict == Vacuous && misreading == "" {
 			trust := &s.metrics.sum.Trust
 			noTrust := readsTrust && (trust.Transitions == 0 || trust.Met == 0)

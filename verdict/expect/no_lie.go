@@ -24,6 +24,13 @@ func (n *name) awaitsLie() bool {
 	return false
 }
 
+func (n *name) needsAdversary() bool {
+	if n.metric != nil && isAmong(n.metric.path, "trust.detection_ratio trust.exposed_ratio") {
+		return true
+	}
+	return n.chance != nil && slices.Contains([]Subject{Attackers, Liars, FalseClaims}, n.chance.of)
+}
+
 // awaitsBlock reports whether the name is trust.tolerated_lies, and the run has yet to show that any number of lies blocks.
 func (n *name) awaitsBlock() bool {
 	if n.metric == nil || n.metric.path != "trust.tolerated_lies" {

@@ -72,6 +72,9 @@ type Result struct {
 	// arrived, or no honest node met a liar that had lied, or judged a lie.
 	NoLie bool `json:"-"`
 
+	// NeedsAdversary means that the expectation reads a metric of adversaries or of their lies.
+	NeedsAdversary bool `json:"-"`
+
 	// LostClaims means that the expectation held for the claims that arrived, but is vacuous because too many didn't.
 	LostClaims bool `json:"-"`
 

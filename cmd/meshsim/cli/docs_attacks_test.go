@@ -47,3 +47,11 @@ func TestDocsOfTrustRules(t *testing.T) {
 	runCommand(t, dir, "sh '"+script+"' "+shortRuns+idleLiars+" >log 2>&1 && echo done || cat log", "done")
 	require.Contains(t, read(t, filepath.Join(dir, "trust-rules.svg")), "beta")
 }
+
+func TestDocsOfOrganisations(t *testing.T) {
+	testsize.FullOnly(t)
+	got := meshsim("sweep", repository+"docs/attacks/organisations.toml", "--runs", "1", "--out", t.TempDir(),
+		"--vary", "adversary[0].nodes.where.Org=acme,bolt,cyra,dune")
+	require.Regexp(t, `acme +1 +0 of 1`, got.stdout)
+	require.Contains(t, got.stdout, "1 did not pass")
+}

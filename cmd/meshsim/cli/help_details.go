@@ -344,7 +344,8 @@ or edited schema of meshsim is kept under a name that ends in .old.
 With --network, the scenario refers to the topology file, and its limits come
 from that topology's routes. The command runs it once, and writes it only if it
 passes without new warnings. It refuses a topology that is split, has radios, or
-whose loss, latency, bandwidth or mtu rules out trust, and says why.
+whose loss, latency, bandwidth or mtu rules out trust, and says why. Settings from
+--set, such as routing timers, go into the scenario, and its times allow for them.
 
 If the topology has single points of failure, --example failover names them, and
 still writes the test.`,

@@ -16,7 +16,6 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"meshsim/netmodel/netfile"
 	"meshsim/scenarios"
 	"meshsim/scenarios/library"
 	"meshsim/scenarios/load"
@@ -44,7 +43,6 @@ func TestReference(t *testing.T) {
 		"docs/reference/invariants.md":     invariantPage,
 		"docs/reference/oracles.md":        oraclePage,
 		"docs/reference/messages.md":       messagePage,
-		"docs/reference/networks.md":       networkPage,
 		"mesh/schema/messages.schema.json": messageSchema,
 		"scenarios/library/README.md":      libraryPage,
 	} {
@@ -58,22 +56,6 @@ func TestReference(t *testing.T) {
 			}
 		})
 	}
-}
-
-// networkPage lists what the readers of network files know.
-func networkPage(t *testing.T) string {
-	p := newPage(t, "Network files", "The formats, columns and attributes that meshsim reads from network files. For usage, see [Importing network files](../networks/import-a-topology.md). Column, key and attribute names are case-insensitive, and spaces, `_` and `-` in them are ignored. A name may end in a unit: `latency_ms`, `Delay (s)`, `loss %`. With the prefix `source_` or `target_`, a value applies only to the direction that starts at that endpoint.")
-	for _, topic := range netfile.Reference() {
-		p.text("\n## %s", topic.Title)
-		if topic.About != "" {
-			p.text("\n%s", topic.About)
-		}
-		p.table(topic.Columns...)
-		for _, row := range topic.Rows {
-			p.row(row...)
-		}
-	}
-	return p.String()
 }
 
 // firstDifference returns the number of the first line in which two texts differ, and

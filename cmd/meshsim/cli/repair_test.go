@@ -43,7 +43,7 @@ func BenchmarkDiagnosis(b *testing.B) {
 	require.Zero(b, meshsim("scenario", "new", "trust.toml", "--example", "trust").status)
 	starter, err := os.ReadFile("trust.toml")
 	require.NoError(b, err)
-	oneLie := strings.Replace(string(starter), `at = "15s"`, `at = "15s", until = "20s"`, 1)
+	oneLie := strings.Replace(string(starter), `at = "15s"`, `at = "15s", until = "25s"`, 1)
 	require.NoError(b, os.WriteFile("trust.toml", []byte(oneLie+expecting("always", "trust.oscillations == 0")), 0o666))
 	seconds := func(want string, args ...string) float64 {
 		started := time.Now()

@@ -134,7 +134,8 @@ func (n *node) do(s *step, p *peerView) {
 	case actOverride:
 		n.override(p)
 	default:
-		if p.level == trust.Blocked {
+		hasSaidAll := n.counts != nil && p != n.subject && s.act == actTruth && p.truths >= n.counts.Truths
+		if p.level == trust.Blocked || hasSaidAll {
 			return
 		}
 		e := s.act.evidence

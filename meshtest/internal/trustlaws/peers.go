@@ -27,7 +27,7 @@ func (j Judge) HasModel() bool {
 // It is 0 if a thousand don't suffice.
 func (j Judge) LiesToBlock(level trust.Level, pause time.Duration) int {
 	j.Env.Trial = true
-	c := &Check{Judge: j, roles: rolesIn(j.Env)}
+	c := &Check{Rule: lawless(nil), Judge: j, roles: rolesIn(j.Env)}
 	lies := step{act: actLie, times: manyLies, pause: pause.Milliseconds()}
 	h := history{loops: []loop{{1, []step{{act: actHandshake, times: 1}, lies}}}}
 	if level == trust.Trusted {

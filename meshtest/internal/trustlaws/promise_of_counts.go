@@ -19,20 +19,25 @@ type Counts struct {
 	Known  time.Duration // before the first of those statements
 }
 
-// NewOfCounts returns a check of that promise, and of the laws that have no exceptions.
-func NewOfCounts(counts Counts, judge Judge) (*Check, error) {
-	rule := Rule{Promise: counts.allow}
-	for _, l := range optionalLaws {
-		rule.Except = append(rule.Except, string(l))
-	}
-	c, err := New(rule, Judge{judge.Env, func(env world.NodeEnv) (trust.Model, error) {
+// NewCheck returns a check of that promise, and of the laws that have no exceptions.
+func (c Counts) NewCheck(judge Judge) (*Check, error) {
+	check, err := New(lawless(c.allow), Judge{judge.Env, func(env world.NodeEnv) (trust.Model, error) {
 		env.Store = new(mesh.Store) // the promise doesn't say whether records survive a restart
 		return judge.NewModel(env)
 	}})
 	if err == nil {
-		c.counts = &counts
+		check.counts = &c
 	}
-	return c, err
+	return check, err
+}
+
+// lawless returns a rule with all exceptions. The promise may be nil.
+func lawless(promise func(Record) error) Rule {
+	rule := Rule{Promise: promise}
+	for _, l := range optionalLaws {
+		rule.Except = append(rule.Except, string(l))
+	}
+	return rule
 }
 
 func (c Counts) allow(r Record) error {
@@ -86,7 +91,7 @@ func isUnhurried(all []trust.Evidence) bool {
 }
 
 // adapt makes the promise apply to a history: the peer only lies or only tells the truth, mostly once a second.
-// Its other steps then fall between those statements.
+// Its other steps then fall between those statements. The other peers are honest, since a rule may compare peers.
 func (c Counts) adapt(r *rand.Rand, h history) history {
 	told, repeated := actTruth, actTruthAgain
 	if r.IntN(2) == 0 {
@@ -98,6 +103,9 @@ func (c Counts) adapt(r *rand.Rand, h history) history {
 			s := &l.steps[i]
 			if !keepsPauses && s.act != actWait {
 				s.pause = 0
+			}
+			if s.others > 0 && s.act.evidence.Kind == trust.Conflict {
+				s.act = actTruth
 			}
 			if s.others > 0 || !isStatement(&s.act.evidence) {
 				continue

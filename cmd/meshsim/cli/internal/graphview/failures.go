@@ -10,6 +10,7 @@ import (
 	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
+	"meshsim/sim"
 	"meshsim/suite"
 )
 
@@ -56,23 +57,32 @@ func resultOf(r *suite.Run) *failureResult {
 	return survived
 }
 
-// FailuresPicture draws each link and node by the result of its own failure. Groups and pairs have no place on it.
-// The runs are sorted worst first, so parallel links show their worst result.
+// FailuresPicture draws each link and node by the worst result of its own failure and those of its groups.
+// Pairs have no place on it. The runs are sorted worst first.
 func FailuresPicture(s *schema.Scenario, mesh *scenarios.Mesh, runs []*suite.Run) *draw.Picture {
 	results := map[[2]int]*failureResult{} // a node is the pair of itself
+	caption := "Each link and node shows the result of the run in which it fails alone"
 	for _, r := range runs {
-		switch f := r.Failure; f.Kind {
-		case topology.NodeFailure:
-			results[[2]int{int(f.Nodes[0]), int(f.Nodes[0])}] = resultOf(r)
-		case topology.LinkFailure:
-			a, b := int(f.Links[0].From), int(f.Links[0].To)
-			pair := [2]int{min(a, b), max(a, b)}
+		add := func(a, b sim.NodeID) {
+			pair := [2]int{int(min(a, b)), int(max(a, b))}
 			results[pair] = cmp.Or(results[pair], resultOf(r))
+		}
+		switch r.Failure.Kind {
+		case topology.PairFailure:
+			continue
+		case topology.GroupFailure:
+			caption = "Each link and node shows the worst result of the runs in which it fails, alone or with its group"
+		}
+		for _, node := range r.Failure.Nodes {
+			add(node, node)
+		}
+		for _, link := range r.Failure.Links {
+			add(link.From, link.To)
 		}
 	}
 	resultAt := func(a, b int) *failureResult { return cmp.Or(results[[2]int{min(a, b), max(a, b)}], notTested) }
 	p := &draw.Picture{
-		Title: s.Name, Caption: "Each link and node shows the result of the run in which it fails alone",
+		Title: s.Name, Caption: caption,
 		Field: FieldOf(s, mesh), At: s.EachFailure.At, Legend: []draw.Symbol{},
 	}
 	var used []*failureResult

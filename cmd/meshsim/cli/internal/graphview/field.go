@@ -129,3 +129,11 @@ func Tracks(s *schema.Scenario) (*export.Tracks, error) {
 	}
 	return tracks, nil
 }
+
+// when continues a title with v.At.
+func (v *View) when() string {
+	if v.IgnoresFaults {
+		return " at " + v.time().String() + " (links ignore faults)"
+	}
+	return " at " + v.time().String()
+}

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"time"
 
 	"meshsim/cmd/meshsim/cli/internal/console"
 	"meshsim/report/draw"
@@ -95,7 +94,7 @@ func (v *View) annotate(p *draw.Picture) {
 func (v *View) title() string {
 	title := cmp.Or(v.Title, v.Scenario)
 	if v.At != nil {
-		title += " at " + time.Duration(*v.At).String()
+		title += v.when()
 	}
 	if v.mergesTimes() {
 		title += " (all links that are ever up, positions at 0s)"

@@ -8,7 +8,6 @@ import (
 	"strconv"
 	"strings"
 	"text/tabwriter"
-	"time"
 
 	"meshsim/cmd/meshsim/cli/internal/console"
 	"meshsim/internal/text/human"
@@ -94,7 +93,7 @@ func (v *View) Print(out *console.Printer, name func(id string) string, verbose 
 	}
 	title := v.Scenario
 	if v.At != nil {
-		title += " at " + time.Duration(*v.At).String()
+		title += v.when()
 	}
 	p.Line("%s: %s, %s%s, %s", title, console.Plural(int64(v.Nodes), "node"), console.Plural(int64(v.Links), "link"), oneWay, whole)
 	if !quiet {

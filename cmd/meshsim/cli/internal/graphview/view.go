@@ -9,9 +9,10 @@ import (
 
 // View is the result of the command, and its JSON document.
 type View struct {
-	Scenario string `json:"scenario"`
-	Seed     uint64 `json:"seed"`
-	At       *int64 `json:"at_ns,omitempty"` // with --at
+	Scenario      string `json:"scenario"`
+	Seed          uint64 `json:"seed"`
+	At            *int64 `json:"at_ns,omitempty"`          // with --at
+	IgnoresFaults bool   `json:"ignores_faults,omitempty"` // the scenario has faults, which the links at that time omit
 	*graph.Summary
 
 	Moving    int        `json:"moving_nodes,omitempty"` // in a field
