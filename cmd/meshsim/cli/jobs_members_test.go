@@ -93,7 +93,8 @@ func TestAFactorScalesBandwidth(t *testing.T) {
 	enterJobs(t)
 	const run = "run members.toml --set links=[{where={},bandwidth=%q}]"
 	assert.Equal(t, digestIn(t, job(t, exitPassed, fmt.Sprintf(run, "1Mbit/s"))), digestIn(t, job(t, exitPassed, fmt.Sprintf(run, "0.1x"))))
-	assert.Contains(t, job(t, exitBadInput, `run turncoat --set links=[{where={},bandwidth="0.1x"}]`), "a limited bandwidth to multiply")
+	require.NoError(t, os.WriteFile("members-links.csv", []byte("from,to\na1,a2\nb1,b2\nc1,c2\n"), 0o666))
+	assert.Contains(t, job(t, exitBadInput, `run members.toml --set links=[{where={},bandwidth="0.1x"}]`), "a limited bandwidth to multiply")
 }
 
 // The settings are those of the guide's tables.
