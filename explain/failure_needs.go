@@ -78,6 +78,7 @@ func (p *RecordedRun) findNeeds(f *failedExpectation) (*needSearch, error) {
 	}
 	n.listSuspects()
 	n.options.Sinks, n.options.FailFast = nil, false
+	n.options.FailFastOn = func(name, _ string) bool { return name == n.name }
 	n.options.OnStderr, n.options.OnNote = nil, func(_, _ string) {} // these runs aren't the user's
 	const recorded = "Recorded responses fit only the original run. To rerun the programs, "
 	switch record := p.Scenario.Record; {
@@ -183,7 +184,7 @@ func (n *needSearch) fails(without []*suspect) (fails, tested bool) {
 		return false, false
 	}
 	n.runs--
-	r, err := runUntilFailed(n.without(without), n.options, n.name, after(n.horizon))
+	r, err := runUntil(n.without(without), n.options, after(n.horizon))
 	if errors.Is(err, rerun.ErrInterrupted) {
 		n.err = err
 	}

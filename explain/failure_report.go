@@ -9,7 +9,6 @@ import (
 	"meshsim/scenarios"
 	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/program"
-	"meshsim/scenarios/rerun"
 	"meshsim/scenarios/run"
 	"meshsim/scenarios/run/tally"
 	"meshsim/scenarios/schema"
@@ -46,7 +45,7 @@ func AnalyzeFailure(s *schema.Scenario, r *scenarios.Result, o scenarios.Options
 		return nil, nil
 	}
 	if r.Answers() == nil || s.Origin().MayExec() { // recorded responses fit only the original run
-		if err := a.rerunWithout(s, o); err != nil {
+		if err := a.rerunWithout(s, tally.ChecksOf(r).First().Identity(), o); err != nil {
 			return nil, err
 		}
 	}
@@ -57,7 +56,8 @@ func AnalyzeFailure(s *schema.Scenario, r *scenarios.Result, o scenarios.Options
 }
 
 // rerunWithout sets the verdicts of the runs without faults and adversaries.
-func (a *FailureReport) rerunWithout(s *schema.Scenario, o scenarios.Options) error {
+func (a *FailureReport) rerunWithout(s *schema.Scenario, failed failure.Identity, o scenarios.Options) error {
+	o.Sinks, o.Answers, o.FailFastOn = nil, nil, failed.IsOfExpectation
 	honest, canBeHonest := withoutAdversaries(s)
 	for _, c := range []struct {
 		verdict       *string
@@ -74,15 +74,12 @@ func (a *FailureReport) rerunWithout(s *schema.Scenario, o scenarios.Options) er
 		if !c.wanted() {
 			continue
 		}
-		o.Sinks, o.Answers, o.WithoutFaults = nil, nil, c.withoutFaults
-		without, err := runUntilFailed(c.scenario, o, a.What, after(clock.Never))
-		if err == nil && without.Interrupted && verdictOf(without, a.What) != scenarios.Failed { // only a namesake has failed
-			without, err = rerun.RunToEnd(c.scenario, o)
-		}
+		o.WithoutFaults = c.withoutFaults
+		without, err := runUntil(c.scenario, o, after(clock.Never))
 		if err != nil {
 			return err
 		}
-		*c.verdict = verdictOf(without, a.What)
+		*c.verdict = verdictOf(without, failed)
 	}
 	return nil
 }
@@ -121,16 +118,15 @@ func FirstFailure(r *scenarios.Result) *FailureReport {
 
 func invariantName(i trace.Invariant) string { return "invariant " + i.Name }
 
-// verdictOf returns the verdict of the expectation or invariant of this name, or else
-// of the whole run.
-func verdictOf(r *scenarios.Result, name string) string {
+// verdictOf returns the verdict of an expectation or invariant, or else of the whole run.
+func verdictOf(r *scenarios.Result, id failure.Identity) string {
 	for _, e := range r.Expectations {
-		if e.Name == name {
+		if id.IsOfExpectation(e.Name, e.Expr) {
 			return e.Verdict
 		}
 	}
 	for _, i := range r.Invariants {
-		if invariantName(i) == name {
+		if id.Kind == failure.Invariant && i.Name == id.Name {
 			return i.Verdict
 		}
 	}

@@ -9,7 +9,6 @@ import (
 	"meshsim/scenarios/rerun"
 	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
-	"meshsim/trace"
 )
 
 // stopRule reports whether a run that has reached a time has shown enough.
@@ -36,11 +35,4 @@ func runUntil(s *schema.Scenario, o scenarios.Options, isEnough stopRule) (*scen
 		return nil, rerun.ErrInterrupted
 	}
 	return r, err
-}
-
-// runUntilFailed is runUntil, but also stops once the expectation with a name has failed.
-func runUntilFailed(s *schema.Scenario, o scenarios.Options, name string, isEnough stopRule) (*scenarios.Result, error) {
-	hasFailed := false
-	o.OnFailed = func(e *trace.Event) { hasFailed = hasFailed || e.Name == name }
-	return runUntil(s, o, func(now clock.Time) bool { return hasFailed || isEnough(now) })
 }

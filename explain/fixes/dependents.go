@@ -12,7 +12,8 @@ func (c *Search) addDependents(t *Trial) {
 	if !t.changesSetting() {
 		return
 	}
-	unread := validate.NewlyUnread(c.Scenario, t.Of(c.Scenario))
+	unread := validate.UnreadKeys(t.Of(c.Scenario))
+	unread = slices.DeleteFunc(unread, func(key string) bool { return slices.Contains(c.unreadKeys(), key) })
 	if len(unread) == 0 {
 		return
 	}

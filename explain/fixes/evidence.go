@@ -140,7 +140,7 @@ func (c *Search) weighOn(others *sample, t *Trial) bool {
 	affordable := max(c.eventsForEvidence()/max(t.Events, 1), minFailures) // a repair can make runs far larger
 	seeds = seeds[:min(int64(len(seeds)), affordable)]
 	e := Evidence{Seeds: len(seeds), FailedWithout: min(len(others.failed), len(seeds))}
-	for o := range InOrder(len(seeds), c.Workers, func(i int) Outcome { return c.Run(t.Of(seeds[i])) }) {
+	for o := range InOrder(len(seeds), c.Workers, func(i int) Outcome { return c.untilFailed(t.Of(seeds[i])) }) {
 		c.charge(o)
 		if c.stopped() {
 			return true
@@ -169,10 +169,9 @@ func (c *Search) sampleSeeds(draw func(sim.Seed) *schema.Scenario, events int64)
 		scenario *schema.Scenario
 		Outcome
 	}
-	outcome := c.Run
-	mayHaveMainLoss := c.Original.MainLoss != "" || c.Reads("traffic", "last", "node") // which needs the whole run
-	if c.RunUntilFailed != nil && !mayHaveMainLoss {
-		outcome = c.RunUntilFailed
+	outcome := c.untilFailed
+	if c.Original.MainLoss != "" || c.Reads("traffic", "last", "node") { // the main loss needs the whole run
+		outcome = c.Run
 	}
 	run := func(i int) sampled {
 		s := draw(c.Scenario.Seed + 1 + sim.Seed(i))

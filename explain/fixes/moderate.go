@@ -78,7 +78,7 @@ func (c *Search) runMilder(r Repair) (o Outcome, wasRun bool) {
 	if c.milder == nil {
 		c.milder = map[string]Outcome{}
 	}
-	o = c.charge(c.Run(r.Of(c.Scenario)))
+	o = c.charge(c.rerun(r))
 	c.milder[r.key()] = o
 	return o, true
 }

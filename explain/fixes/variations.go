@@ -168,7 +168,7 @@ func (c *Search) vary(k edit.Setting, v reflect.Value, allowed func(Repair) bool
 		return Trial{}
 	}
 	s := c.repaired(repair)
-	applies := !c.replacesRadios(s) && c.takesEffect(s, k.Key)
+	applies := !c.replacesRadios(s) && c.takesEffect(s, k.Key) && !c.changesOnlyUnread(repair, s)
 	if !applies || !allowed(repair) || !c.isRealistic(repair) {
 		c.chargeRejected(repair)
 		return Trial{}

@@ -24,6 +24,9 @@ type Options struct {
 	OnStderr  func(node, line string)                     // gets what programs of nodes print to stderr, from any goroutine
 	OnFailed  func(*trace.Event)                          // called with the event that a trace has of each failed expectation; no sink gets it
 
+	// FailFastOn is FailFast for the expectations that it selects by name and expression. It may be nil.
+	FailFastOn func(name, expr string) bool
+
 	// OnBlocked gets each goroutine of the hosts at the end of a run that reaches its duration.
 	OnBlocked func(BlockedGoroutine)
 

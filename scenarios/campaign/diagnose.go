@@ -43,6 +43,7 @@ type DiagnoseOptions struct {
 	Progress  func(int) // gets the number of repairs that were tried; may be nil
 	AllFaults bool      // the cause also names the faults that the failure doesn't need
 	Since     *Earlier  // may be nil
+	Workers   int       // for the reruns; 0 means 1, and custom code always gets 1
 }
 
 // Diagnosis is what reruns reveal about the first failure of a run.
@@ -94,6 +95,9 @@ func findCauseAndRepair(s *schema.Scenario, r *scenarios.Result, how DiagnoseOpt
 	search := Repairer{Attempts: diagnosisRuns, Events: diagnosisBudget(r), Options: o, Progress: how.Progress}
 	if assemble.HasPrograms(s) || assemble.HasHosts(s) {
 		search.Attempts = diagnosisRunsOfProcesses
+	}
+	if !runsUserCode(assemble.WithCode(s, new(o))) {
+		search.Workers = how.Workers
 	}
 	if r.Answers() == nil || s.Origin().MayExec() { // recorded responses fit only the original run
 		id := tally.ChecksOf(r).First().Identity()

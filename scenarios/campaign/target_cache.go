@@ -3,6 +3,7 @@ package campaign
 import (
 	"crypto/sha256"
 	"sync"
+	"sync/atomic"
 
 	"meshsim/explain/fixes"
 	"meshsim/scenarios/assemble"
@@ -11,7 +12,10 @@ import (
 
 // outcomeCache holds the outcomes of complete runs, since repairs, steps and guards often arrive at the same scenario.
 // They charge their budgets all the same, so the cache never affects the findings. It is safe for concurrent use.
-type outcomeCache struct{ byKey sync.Map }
+type outcomeCache struct {
+	byKey   sync.Map
+	started sync.Map // see once
+}
 
 // runKey identifies a run among those of one target.
 type runKey [sha256.Size]byte
@@ -43,5 +47,46 @@ func (c *outcomeCache) load(key runKey) (o fixes.Outcome, found bool) {
 func (c *outcomeCache) store(key runKey, o fixes.Outcome) {
 	if key != uncacheable {
 		c.byKey.Store(key, o)
+	}
+}
+
+// once calls run only the first time for a key. Other calls wait for its outcome.
+func (c *outcomeCache) once(key runKey, run func() fixes.Outcome) fixes.Outcome {
+	if key == uncacheable {
+		return run()
+	}
+	first, _ := c.started.LoadOrStore(key, sync.OnceValue(run))
+	return first.(func() fixes.Outcome)()
+}
+
+// runAhead returns fixes.Search.RunAhead for the target's spare workers. end interrupts their runs, and waits for them.
+func (t *target) runAhead(workers int) (start func(*schema.Scenario), end func()) {
+	const maxWaiting = 16
+	var (
+		waiting = make(chan *schema.Scenario, maxWaiting)
+		running sync.WaitGroup
+		isOver  atomic.Bool
+	)
+	stop := t.stop
+	t.stop = func() bool { return isOver.Load() || stop != nil && stop() }
+	for range workers {
+		running.Go(func() {
+			for s := range waiting {
+				if !t.stop() {
+					t.outcomeUntilFailed(s)
+				}
+			}
+		})
+	}
+	start = func(s *schema.Scenario) {
+		select {
+		case waiting <- s:
+		default: // the search makes the run when it needs it
+		}
+	}
+	return start, func() {
+		isOver.Store(true)
+		close(waiting)
+		running.Wait()
 	}
 }

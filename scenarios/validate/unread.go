@@ -129,18 +129,8 @@ var indexes = regexp.MustCompile(`\[(\d+|\*)\]`)
 
 func withoutIndexes(key string) string { return indexes.ReplaceAllLiteralString(key, "") }
 
-// NewlyUnread returns the keys that a run of the changed scenario doesn't read, unless that was so before the change.
-// It returns nil if the changed scenario is invalid.
-func NewlyUnread(original, changed *schema.Scenario) []string {
-	after := unreadPaths(changed)
-	if len(after) == 0 {
-		return nil
-	}
-	before := unreadPaths(original)
-	return slices.DeleteFunc(after, func(key string) bool { return slices.Contains(before, key) })
-}
-
-func unreadPaths(s *schema.Scenario) (paths []string) {
+// UnreadKeys returns the given keys that a run doesn't read, or nil if the scenario is invalid.
+func UnreadKeys(s *schema.Scenario) (paths []string) {
 	m, err := Runnable(s, nil)
 	if err != nil {
 		return nil

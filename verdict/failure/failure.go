@@ -92,6 +92,11 @@ func (id Identity) Signature() string {
 	return id.Title()
 }
 
+// IsOfExpectation reports whether it is a failure of the expectation with this name and expression.
+func (id Identity) IsOfExpectation(name, expr string) bool {
+	return id.Kind == Expectation && id.Name == name && id.Expr == expr
+}
+
 // Same reports whether two failures are the same, apart from the numbers and folders in their messages.
 func (id Identity) Same(other Identity) bool { return id.normalized() == other.normalized() }
 

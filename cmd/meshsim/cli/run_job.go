@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"runtime"
@@ -190,6 +191,7 @@ func (j *runJob) Judged(r *suite.Report) *campaign.DiagnoseOptions {
 	}
 	o := &campaign.DiagnoseOptions{Run: j.options, Since: j.earlierCopy(j.name, j.written)}
 	if j.ownsTerminal() {
+		o.Workers = cmp.Or(j.flags.workers, runtime.GOMAXPROCS(0))
 		j.endSearch = j.watchSearch(r.Scenario.Name, o)
 	}
 	return o
