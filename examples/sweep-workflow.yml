@@ -1,5 +1,6 @@
 # Runs a sweep as a GitHub workflow, one shard per job. Copy it to .github/workflows and replace
-# OWNER with the account that hosts meshsim. Failed jobs can be rerun individually. Results go to
+# OWNER with the account that hosts meshsim. Replace COMMIT with the full commit of a release, from
+# its heading in CHANGELOG.md. Failed jobs can be rerun individually. Results go to
 # the temporary folder because self-hosted runners clear it between jobs, unlike the workspace.
 name: sweep
 on: workflow_dispatch
@@ -14,7 +15,7 @@ jobs:
         shard: [0, 1, 2, 3, 4, 5, 6, 7]
     steps:
       - uses: actions/checkout@v7
-      - uses: OWNER/meshsim@main
+      - uses: OWNER/meshsim@COMMIT
         with:
           scenarios: "" # only install meshsim
       - run: | # exit statuses 1 and 4 mean that the shard finished but some runs didn't pass
@@ -29,7 +30,7 @@ jobs:
     needs: shard
     runs-on: ubuntu-latest
     steps:
-      - uses: OWNER/meshsim@main
+      - uses: OWNER/meshsim@COMMIT
         with:
           scenarios: ""
       - uses: actions/download-artifact@v8

@@ -23,12 +23,15 @@ type gitLabJob struct {
 
 // forwardingRepository returns a Git repository whose command starts the one under test.
 // A clone of the real one would be compiled anew for every job; .ci/install tests that.
-func forwardingRepository(t *testing.T) string {
+// Only the returned commit has the command, so a job that follows the branch fails.
+func forwardingRepository(t *testing.T) (url, commit string) {
 	dir := t.TempDir()
 	write(t, dir+"/go.mod", "module meshsim\n")
 	write(t, dir+"/cmd/meshsim/main.go", fmt.Sprintf(`package main; import ("os"; "syscall"); func main() { panic(syscall.Exec(%q, os.Args, os.Environ())) }`, meshsim))
-	succeed(t, `cd "$DIR"; git init -q; git add .; git -c user.name=test -c user.email=test@host.invalid -c commit.gpgsign=false commit -qm test`, "DIR="+dir)
-	return "file://" + dir
+	const save = `cd "$DIR"; git add .; git -c user.name=test -c user.email=test@host.invalid -c commit.gpgsign=false commit -qm test`
+	succeed(t, `git init -q "$DIR"; `+save+"; git rev-parse HEAD >.git/release", "DIR="+dir)
+	succeed(t, `rm -r "$DIR/cmd"; `+save, "DIR="+dir)
+	return "file://" + dir, strings.TrimSpace(contents(t, dir+"/.git/release"))
 }
 
 // TestGitLab runs a series of jobs on a runner that keeps all files between them.
@@ -43,7 +46,8 @@ func TestGitLab(t *testing.T) {
 	folder, err := os.Getwd()
 	must(t, err)
 	bin, artifacts := t.TempDir(), file.Common.Artifacts.Paths[0]
-	env := []string{"CI_PROJECT_DIR=" + folder, "CI_PIPELINE_IID=7", "MESHSIM=" + forwardingRepository(t), "GOBIN=" + bin, pathWith(bin)}
+	url, commit := forwardingRepository(t)
+	env := []string{"CI_PROJECT_DIR=" + folder, "CI_PIPELINE_IID=7", "MESHSIM=" + url, "MESHSIM_COMMIT=" + commit, "GOBIN=" + bin, pathWith(bin)}
 	run := func(j gitLabJob, want int, files ...string) {
 		t.Helper()
 		if out, status := shell(t, "", strings.Join(append(file.Common.Before, j.Script...), "\n"), env...); status != want {

@@ -29,7 +29,7 @@ jobs:
         with:
           go-version: "1.27.5" # .ci/speed was measured with it
           cache-dependency-path: go.sum
-      - uses: actions/setup-node@v6
+      - uses: actions/setup-node@v7
         with:
           node-version: 26
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE" # it belongs to another user

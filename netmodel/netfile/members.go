@@ -1,8 +1,12 @@
 package netfile
 
 import (
+	"fmt"
 	"slices"
 	"strings"
+
+	"meshsim/internal/diagnostic"
+	"meshsim/internal/text/suggest"
 )
 
 // This file keeps the columns of a table of sites, by which a scenario can select nodes.
@@ -63,9 +67,24 @@ func (r *sheetReader) addMember(row Row, id string, isPlaced bool) {
 	members.Columns = slices.DeleteFunc(slices.Clone(r.Header), func(name string) bool { return name == "" })
 	member := Member{ID: id, Line: row.Line, IsPlaced: isPlaced}
 	for place, column := range r.Header {
-		if cell := strings.TrimSpace(cellAt(row, place)); !IsNothing(cell) {
+		if cell := strings.TrimSpace(cellAt(row, place)); cell != "" { // even NA may be a site
 			member.Labels = append(member.Labels, Setting{column, cell})
 		}
 	}
 	members.Rows = append(members.Rows, member)
+}
+
+// resemble reports whether a header may be a misspelt key.
+func (k *Keys) resemble(header string) bool {
+	return k != nil && suggest.Strict(strings.ToLower(header), k.Names) != ""
+}
+
+// noteSetting notes a cell that its key doesn't take. In a table of members, the column may be meant as a label.
+func (r *sheetReader) noteSetting(d diagnostic.Diagnostic) {
+	if r.rules.Members != nil && r.lacksCoordinates() {
+		hint := fmt.Sprintf("; to read the column as text, assume %q", d.Key+"=comment")
+		d.Message += hint
+		d.Refusal += hint
+	}
+	r.note(d)
 }

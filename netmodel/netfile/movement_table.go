@@ -203,7 +203,8 @@ func (r *sheetReader) prepare(moving bool) {
 		if name == "" || slices.Contains(r.Places, i) || assume.SetsAside(name) {
 			continue
 		}
-		if r.rules.Members == nil || !r.isText(attribute{name: name, value: r.firstCell(i)}) {
+		isLabel := r.rules.Members != nil && r.isText(attribute{name: name, value: r.firstCell(i)})
+		if !isLabel || r.rules.NodeKeys.resemble(name) {
 			r.strange(ofNode, attribute{name: name, line: max(1, r.from-1)})
 		}
 	}
@@ -257,7 +258,7 @@ func (r *sheetReader) record(row Row, number int) {
 	if r.label >= 0 && r.nodes[node].Label == "" && !IsNothing(r.cell(row, r.label)) {
 		r.nodes[node].Label = r.builder.label(r.attribute(row, r.label), r.cell(row, r.label))
 	}
-	r.Set(&r.nodes[node].Settings, row, r.note)
+	r.Set(&r.nodes[node].Settings, row, r.noteSetting)
 	r.addMember(row, r.nodes[node].ID, isPlaced)
 	t, ok := r.time(row, node)
 	if ok {

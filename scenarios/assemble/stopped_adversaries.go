@@ -6,38 +6,45 @@ import (
 	"meshsim/clock"
 	"meshsim/internal/protocol/forwarding"
 	"meshsim/netmodel"
+	"meshsim/scenarios/schema"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
 	"meshsim/trace/observe"
 	"meshsim/verdict/outage"
 )
 
-// stoppedAdversaries returns those that a lasting failure of [each_failure] crashes, or cuts off from all honest nodes,
-// before they can act.
+// stoppedAdversaries returns those that the failure of [each_failure] crashes, or cuts off from all honest nodes,
+// and that can then act only by lying. Only the run shows whether they do; see observe.MetricsConfig.Stopped.
 func (b *Builder) stoppedAdversaries(liars []observe.Liar, graph func() *forwarding.Graph) (stopped []sim.NodeID) {
-	if len(liars) == 0 || b.Options.WithoutFaults {
+	s := b.Scenario
+	isOfEachFailure := s.Origin().EachFailure != nil || s.Record != nil && s.Record.EachFailure != ""
+	if len(liars) == 0 || !isOfEachFailure || b.Options.WithoutFaults {
 		return nil
 	}
-	begins := clock.Never
+	begins, ends := clock.Never, clock.Never
 	isCut := map[netmodel.Ends]bool{}
 	for _, f := range b.Faults {
+		if !outage.IsFailureFault(f.Name) {
+			continue
+		}
 		for _, o := range f.Outages {
-			if !outage.IsFailureFault(f.Name) || o.Until != clock.Never {
-				continue
-			}
 			if impact := world.ImpactOf(o.Effect, graph()); impact.Harm.Cuts() {
-				begins = min(begins, o.At)
+				begins, ends = o.At, o.Until // all parts of a failure have the same times
 				for _, link := range impact.AllLinks(graph()) {
 					isCut[link] = true
 				}
 			}
 		}
 	}
-	if begins == clock.Never {
+	if len(isCut) == 0 {
 		return nil
 	}
+	mayActUnseen := func(a *schema.Adversary) bool {
+		outlasts := ends != clock.Never && (a.Ends() == 0 || clock.Time(a.Ends()) > ends)
+		return ExposedBy(a.Behaviour) == "" && (clock.Time(a.Begins()) < begins || outlasts)
+	}
 	for _, l := range liars {
-		if l.Start >= begins && !b.reachesHonestNode(l.Node, graph(), isCut) {
+		if !slices.ContainsFunc(b.behaviour[l.Node], mayActUnseen) && !b.reachesHonestNode(l.Node, graph(), isCut) {
 			stopped = append(stopped, l.Node)
 		}
 	}

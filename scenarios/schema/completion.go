@@ -21,7 +21,7 @@ type Completion struct {
 	FlowRows map[string]FlowRow
 
 	Members     netfile.Members // the rows of topology.sites
-	UsesMembers bool            // the scenario selects nodes by their columns
+	UsedColumns []string        // those of Members by which the scenario selects nodes
 
 	before, after *Scenario // nil if the files have added nothing
 }
@@ -55,7 +55,7 @@ func (s *Scenario) AsWritten() *Scenario {
 		if sameTraffic && slices.Equal(s.Assume, c.after.Assume) {
 			written.Assume = c.before.Assume // the files still give their time zero
 		}
-		if c.UsesMembers {
+		if len(c.UsedColumns) > 0 {
 			before, after := c.before.TablesWithNodeSets(), c.after.TablesWithNodeSets()
 			for i, table := range written.TablesWithNodeSets() {
 				if reflect.DeepEqual(table, after[i]) {

@@ -146,6 +146,9 @@ func (c *completer) addSites(name string, network *netfile.Network, members *net
 		}
 		delete(rules.Linked, site.ID)
 	}
+	for _, row := range members.Rows {
+		delete(rules.Linked, row.ID)
+	}
 	if missing := slices.Sorted(maps.Keys(rules.Linked)); len(missing) > 0 && sites != nil {
 		c.PutForeign(diagnostic.Diagnostic{Mistake: "no_site", File: file, Warning: true, Message: fmt.Sprintf("has no site for %s with links: %s; names must match exactly",
 			Plural(len(missing), "node"), schema.Shorten(strings.Join(missing, ", ")))})

@@ -32,23 +32,27 @@ func nodeTableOf(done *schema.Completion) *labelTable[string] {
 // One that selects nothing stays, and the check of its key reports it.
 func (c *completer) listSelectedNodes(done *schema.Completion, linkColumns []string) {
 	table := nodeTableOf(done)
+	hasSelections := false
 	listed := func(names []string, key mention.Key) []string {
 		if key.OfLinks || !slices.ContainsFunc(names, isSelection) {
 			return names
 		}
-		done.UsesMembers = true
+		hasSelections = true
+		for _, name := range names {
+			done.UsedColumns = append(done.UsedColumns, schema.SortedKeys(schema.SelectionIn(name))...)
+		}
 		return withSelected(names, table)
 	}
 	edited := c.s.Clone()
 	edited.Actions = repeatedForSelected(edited.Actions, listed)
 	mention.Edit(listed, edited.TablesWithNodeSets()...)
-	if done.UsesMembers {
+	if hasSelections {
 		*c.s, c.changed = *edited, true
 	}
 	if c.s.EachFailure != nil {
-		isOfNodes := func(column string) bool { return table.has(column) && !hasColumn(linkColumns, column) }
+		isOfLinks := func(column string) bool { return !table.has(column) || hasColumn(linkColumns, column) }
 		for _, group := range c.s.EachFailure.Groups {
-			done.UsesMembers = done.UsesMembers || slices.ContainsFunc(columnsOfGroup(group), isOfNodes)
+			done.UsedColumns = append(done.UsedColumns, slices.DeleteFunc(columnsOfGroup(group), isOfLinks)...)
 		}
 	}
 }
@@ -107,17 +111,38 @@ func (g *Builder) CheckMembers() {
 	}
 	file = tableName(g.Scenario, file)
 	hasPositions := slices.ContainsFunc(done.Members.Rows, func(row netfile.Member) bool { return row.IsPlaced })
+	usesColumns := len(done.UsedColumns) > 0
 	hasRow := map[string]bool{}
 	for _, row := range done.Members.Rows {
 		hasRow[row.ID] = true
-		if _, isNode := g.positions[row.ID]; !isNode && (done.UsesMembers || !hasPositions) {
+		if _, isNode := g.positions[row.ID]; !isNode && (usesColumns || !hasPositions) {
 			g.PutForeign(diagnostic.Diagnostic{File: file, Line: row.Line, Key: "node", Value: schema.RenderValue(row.ID),
 				Message: "has no position, and is no node of the map" + g.Suggest(row.ID)})
 		}
 	}
+	g.checkBlankCells(done, file)
 	missing := slices.DeleteFunc(slices.Clone(g.IDs), func(id string) bool { return hasRow[id] })
-	if len(missing) > 0 && done.UsesMembers {
+	if len(missing) > 0 && usesColumns {
 		g.PutForeign(diagnostic.Diagnostic{File: file, Message: fmt.Sprintf("has no row for %s: %s; every node needs one, "+
 			"since the scenario selects nodes by a column", Plural(len(missing), "node"), schema.Shorten(strings.Join(missing, ", ")))})
+	}
+}
+
+func (g *Builder) checkBlankCells(done *schema.Completion, file string) {
+	for _, column := range done.Members.Columns {
+		if !hasColumn(done.UsedColumns, column) {
+			continue
+		}
+		var blank []string
+		for _, row := range done.Members.Rows {
+			if cellsIn(row.Labels, column) == nil {
+				blank = append(blank, row.ID)
+			}
+		}
+		if len(blank) > 0 {
+			message := fmt.Sprintf("has no %s for %s, which no value selects: %s",
+				schema.Quote(column), Plural(len(blank), "node"), schema.Shorten(strings.Join(blank, ", ")))
+			g.PutForeign(diagnostic.Diagnostic{Mistake: column + ":blank", File: file, Warning: true, Message: message})
+		}
 	}
 }

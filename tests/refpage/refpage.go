@@ -236,6 +236,8 @@ func writeKey(b *strings.Builder, f *schema.Field, current any) {
 	switch {
 	case f.Required:
 		standard = "required"
+	case strings.Contains(f.Doc, "; the default is "):
+		standard = "varies"
 	case current != nil:
 		standard = "`" + schema.FormatValue(reflect.ValueOf(current)) + "`"
 	case f.Kind && f.DefaultText != "":

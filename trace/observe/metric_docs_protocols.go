@@ -58,7 +58,7 @@ var protocolMetricDocs = map[string]string{
 	"trust.evicted.requests":  "unanswered proposals, introductions and accusations evicted by their sender (limit: 256 per peer)",
 	"trust.evicted.polls":     "statements evicted while waiting for verification (limit: 4,096 per node)",
 	"trust.evicted.claims":    "unanswered claims that their sender stopped retrying (limit: 1,024)",
-	"trust.attacker_pairs":    "pairs of a running honest node and an adversary. Adversaries of every behaviour count, including Sybil identities and those that are down or not yet active, unless a lasting failure of `[each_failure]` stops them before they can act",
+	"trust.attacker_pairs":    "pairs of a running honest node and an adversary. Adversaries of every behaviour count, including Sybil identities and those that are down or not yet active, unless the failure of `[each_failure]` keeps them from acting",
 	"trust.met_attackers":     "pairs in `trust.attacker_pairs` in which the node has met the adversary",
 	"trust.blocked_attackers": "pairs in `trust.attacker_pairs` at `blocked`, whatever the reason for the block",
 	"trust.trusted_liars":     "pairs in `trust.attacker_pairs` at `trusted`",

@@ -18,7 +18,7 @@ type MetricsConfig struct {
 	// Dishonest are the nodes whose trust levels, claims and records don't count.
 	Dishonest []sim.NodeID
 
-	// Stopped are those of them that a failure keeps from acting. The metrics of detection leave them out.
+	// Stopped are those of them that a failure may keep from acting. The metrics of detection leave each one out until it lies.
 	Stopped []sim.NodeID
 
 	// CutOff reports whether two honest nodes are connected, but only through dishonest ones.

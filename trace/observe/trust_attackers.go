@@ -3,6 +3,7 @@ package observe
 import (
 	"slices"
 
+	"meshsim/clock"
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -24,7 +25,23 @@ type exposure struct {
 // outvote anyone, so it is omitted. A crashed attacker is not: it may return.
 type trustedPeers struct{ honest, attackers int64 }
 
-func (p *Peers) isJudged(attacker sim.NodeID) bool { return !slices.Contains(p.cfg.Stopped, attacker) }
+func (p *Peers) isJudged(attacker sim.NodeID) bool {
+	return !slices.Contains(p.cfg.Stopped, attacker) || p.FirstLie(attacker) != clock.Never
+}
+
+// judgedAttackers returns how many attackers the metrics of detection count.
+func (p *Peers) judgedAttackers() int64 {
+	n := len(p.cfg.Dishonest)
+	for _, attacker := range p.cfg.Stopped {
+		if !p.isJudged(attacker) {
+			n--
+		}
+	}
+	return int64(n)
+}
+
+// HasNoAttackerLeft reports whether a failure has kept all attackers from acting; see MetricsConfig.Stopped.
+func (p *Peers) HasNoAttackerLeft() bool { return len(p.cfg.Stopped) > 0 && p.judgedAttackers() == 0 }
 
 // countAttacker adds or subtracts a running honest node's opinion of an attacker.
 func (p *Peers) countAttacker(node, attacker sim.NodeID, o opinion, sign int64) {
@@ -74,7 +91,7 @@ func (p *Peers) fillExposure(s *trace.TrustSummary) {
 		}
 	}
 	s.EclipseRatio = p.eclipse
-	attackers := int64(len(p.cfg.Dishonest) - len(p.cfg.Stopped))
+	attackers := p.judgedAttackers()
 	s.AttackerPairs = p.running * attackers
 	s.DetectionRatio = trace.Ratio(s.BlockedAttackers, s.AttackerPairs)
 	s.ExposedRatio = trace.Ratio(p.exposed, attackers)

@@ -52,6 +52,9 @@ type Set struct {
 	// messages. It may be nil.
 	InputsLost func() bool
 
+	// HasNoAdversaryLeft reports whether a failure has kept all adversaries from acting. It may be nil.
+	HasNoAdversaryLeft func() bool
+
 	// Exhaustive makes each evaluation read all its inputs anew, even if the world shows no change.
 	// That is slower, and must give the same results.
 	Exhaustive bool

@@ -438,6 +438,10 @@ func (x *expectation) vacuous(t clock.Time, why string) {
 }
 
 func (x *expectation) fail(s *Set, t clock.Time) {
+	if s.HasNoAdversaryLeft != nil && s.HasNoAdversaryLeft() && x.cond.readsOnly((*name).needsAdversary) {
+		x.vacuous(t, "no adversary has acted")
+		return
+	}
 	x.decide(Failed, t)
 	if x.followsAll {
 		x.note = "the limit counts from when " + x.openingFault()

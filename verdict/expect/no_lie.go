@@ -25,10 +25,16 @@ func (n *name) awaitsLie() bool {
 }
 
 func (n *name) needsAdversary() bool {
-	if n.metric != nil && isAmong(n.metric.path, "trust.detection_ratio trust.exposed_ratio") {
+	if n.metric != nil && isAmong(n.metric.path, "trust.detection_ratio trust.exposed_ratio trust.distrust_ns") {
 		return true
 	}
 	return n.chance != nil && slices.Contains([]Subject{Attackers, Liars, FalseClaims}, n.chance.of)
+}
+
+// readsOnly reports whether the condition reads such names, and otherwise only constants.
+func (c *condition) readsOnly(such func(*name) bool) bool {
+	readsMore := slices.ContainsFunc(c.names, func(n *name) bool { return !n.constant && !such(n) })
+	return !readsMore && slices.ContainsFunc(c.names, such)
 }
 
 // awaitsBlock reports whether the name is trust.tolerated_lies, and the run has yet to show that any number of lies blocks.
@@ -60,10 +66,7 @@ func (n *name) excusesLostClaims() bool {
 func (n *name) isExcused() bool { return n.awaitsLie() || n.excusesLostClaims() }
 
 // onlyAwaitsLies reports whether nothing but a lie or an excused claim could have changed the condition's value.
-func (c *condition) onlyAwaitsLies() bool {
-	readsMore := slices.ContainsFunc(c.names, func(n *name) bool { return !n.constant && !n.isExcused() })
-	return !readsMore && slices.ContainsFunc(c.names, (*name).isExcused)
-}
+func (c *condition) onlyAwaitsLies() bool { return c.readsOnly((*name).isExcused) }
 
 // lacksOnlyLies reports whether a vacuous expectation would have passed if the absence of lies counted
 // as evidence. It overwrites the state of the last strict evaluation.

@@ -47,6 +47,30 @@ func TestSelectedNodesRunLikeListedOnes(t *testing.T) {
 	assert.Equal(t, actions(fmt.Sprintf(block, `"c1"`, `"c2"`), fmt.Sprintf(block, `"c2"`, `"c1"`)), actions(fmt.Sprintf(block, east, east)))
 }
 
+func TestFailuresAndFuzzingSelectNodes(t *testing.T) {
+	enterJobs(t)
+	const east = `{where={Site="east"}}`
+	assert.Contains(t, job(t, exitPassed, `run members.toml --set each_failure={at="10s",links=[],nodes=`+east+`}`), "2 nodes")
+	job(t, exitPassed, `scenario validate members.toml --set each_failure={at="10s",may_cut_off=`+east+`}`)
+	job(t, exitPassed, `scenario validate members.toml --set fuzz.spare=`+east)
+}
+
+func TestOddCellsOfMembersAreNotLost(t *testing.T) {
+	enterJobs(t)
+	table := read(t, "members.csv")
+	edit := func(old, new string) {
+		require.NoError(t, os.WriteFile("members.csv", []byte(strings.ReplaceAll(table, old, new)), 0o666))
+	}
+	edit("a2,acme", "a2,")
+	assert.Contains(t, meshsim("scenario", "validate", "members.toml").stderr, `has no "Org" for 1 node, which no value selects: a2`)
+	edit("east", "NA")
+	job(t, exitPassed, `scenario validate members.toml --deny-warnings --set fuzz.spare={where={Site="NA"}}`)
+	edit("Site", "presense")
+	assert.Contains(t, meshsim("scenario", "validate", "members.toml").stderr, "unknown node attribute: presense")
+	edit("Site", "Role")
+	assert.Contains(t, meshsim("scenario", "validate", "members.toml").stderr, `assume "Role=comment"`)
+}
+
 func TestNoMemberDropsOutOfASet(t *testing.T) {
 	enterJobs(t)
 	assert.Contains(t, job(t, exitBadInput, "run members.toml --set adversary[0].nodes.where.Org=dune"), `selects no node; "Org" has "Acme"`)
@@ -87,14 +111,27 @@ func TestAStoppedAdversaryIsNotJudged(t *testing.T) {
 	job(t, exitPassed, fmt.Sprintf(run, `[["a1-b2","a1-c2","a2-b1","a2-c1"],["c1"]]`))
 	assert.Contains(t, job(t, exitVacuous, fmt.Sprintf(run, `[["a1","a2"]]`)), "stops every adversary")
 	job(t, exitFailed, fmt.Sprintf(run, `[["a1"]]`)+" --set trust.model=beta") // nobody blocks a2
+	job(t, exitFailed, `run members.toml --no-file --no-rerun --set fault=[{name="failure",kind="crash",nodes="a1",at="10s"}]`)
+
+	const repaired = `run members.toml --no-file --no-rerun --set each_failure={at="10s",until="45s",links=[],nodes=["a1","c1"]}`
+	job(t, exitPassed, repaired+` --set adversary[0].until=40s --set expect[0].at_end=trust.exposed_ratio==1`)
+
+	both := fmt.Sprintf(run, `[["a1","a2"],["c1"]]`)
+	job(t, exitPassed, both+" --set adversary[0].at=9999ms") // they may lie before the failure, but don't
+	for _, check := range []string{"trust.blocked_attackers>0", "trust.distrust_ns.max<'20s'"} {
+		job(t, exitPassed, both+" --set expect[0].at_end="+check)
+	}
+	job(t, exitFailed, both+" --set expect[0].at_end=trust.blocked_attackers>0||trust.false_blocked>0")
+	const dropsFirst = `adversary=[{nodes=["a1","a2"],behaviour="lie",at="25s"},{nodes="a1",behaviour="blackhole",at="1s"}]`
+	job(t, exitFailed, fmt.Sprintf(run, `[["a1"]]`)+" --set "+dropsFirst)
 }
 
 func TestAFactorScalesBandwidth(t *testing.T) {
 	enterJobs(t)
 	const run = "run members.toml --set links=[{where={},bandwidth=%q}]"
 	assert.Equal(t, digestIn(t, job(t, exitPassed, fmt.Sprintf(run, "1Mbit/s"))), digestIn(t, job(t, exitPassed, fmt.Sprintf(run, "0.1x"))))
-	require.NoError(t, os.WriteFile("members-links.csv", []byte("from,to\na1,a2\nb1,b2\nc1,c2\n"), 0o666))
-	assert.Contains(t, job(t, exitBadInput, `run members.toml --set links=[{where={},bandwidth="0.1x"}]`), "a limited bandwidth to multiply")
+	require.NoError(t, os.WriteFile("members-links.csv", []byte("from,to\na1,a2\na2,b1\nb1,b2\nb2,c1\nc1,c2\nc2,a1\n"), 0o666))
+	assert.Contains(t, job(t, exitBadInput, `run members.toml --set adversary=[] --set expect=[] --set links=[{where={},bandwidth="0.1x"}]`), "a limited bandwidth to multiply")
 }
 
 // The settings are those of the guide's tables.

@@ -99,6 +99,8 @@ func (e *editor) walk(v reflect.Value, key string) {
 
 func (e *editor) descend(v reflect.Value, key string) {
 	switch {
+	case v.Kind() == reflect.Pointer:
+		e.walk(v, key)
 	case v.Kind() == reflect.Slice:
 		for i := range v.Len() {
 			e.walk(v.Index(i), key)

@@ -25,7 +25,7 @@ func Host() (all []File, setup string) {
 		}
 	}
 	return append(all, File{"go.mod", "module web\n\n" + goLine}),
-		"go mod edit -replace meshsim=SOURCE && go mod tidy  # SOURCE is meshsim's source folder, or HOST/OWNER/meshsim.git@main"
+		"go mod edit -replace meshsim=SOURCE && go mod tidy  # SOURCE is meshsim's source folder, or HOST/OWNER/meshsim.git@COMMIT"
 }
 
 // moduleFiles returns go.mod and go.sum for a module that uses the meshsim source around dir, or
