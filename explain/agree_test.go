@@ -34,13 +34,14 @@ var number = regexp.MustCompile(`(?:^|missing at |which total )(\d+)(?: |$)`)
 func checkCounts(t *testing.T, s *schema.Scenario, part observe.Part, seen map[string]bool) {
 	p, err := OfScenario(s, scenarios.Options{})
 	require.NoError(t, err)
-	result, err := p.play(eventSink(func(*trace.Event) {}))
+	result, err := p.Play(eventSink(func(*trace.Event) {}))
 	require.NoError(t, err)
 	at, summary := clock.Time(result.SimNS), result.Metrics
 	if part != observe.AllTraffic {
 		var traffic *observe.TrafficPart
 		q := &failureExplainer{run: p, result: result}
-		require.NoError(t, q.watch(at, func(m *observe.Metrics) { traffic = m.Follow(part) }, func(*trace.Event) {}))
+		_, err := q.worldAt(at, func(m *observe.Metrics) { traffic = m.Follow(part) }, ignoreEvents)
+		require.NoError(t, err)
 		summary = trace.Summary{}
 		traffic.Fill(&summary.Traffic.ClassSummary, true)
 	}
@@ -178,7 +179,7 @@ func listed(t *testing.T, name, metric string) (steps []Step, events map[uint64]
 	p, err := OfScenario(scenarioNamed(t, name), scenarios.Options{})
 	require.NoError(t, err)
 	events = map[uint64]trace.Event{}
-	result, err := p.play(eventSink(func(e *trace.Event) {
+	result, err := p.Play(eventSink(func(e *trace.Event) {
 		if !e.Kind.OfEnvelope() || e.Type == "LIP_EVIDENCE" {
 			events[e.Seq] = e.Clone()
 		}

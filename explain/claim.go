@@ -23,7 +23,7 @@ func ExplainClaim(p *RecordedRun, id string) (*Explanation, error) {
 	var ids []string
 	var nodes []sim.NodeID
 	var all claimIDs
-	if _, err := p.play(eventSink(func(e *trace.Event) {
+	if _, err := p.Play(eventSink(func(e *trace.Event) {
 		all.note(e)
 		if !isClaimEvent(e) || !strings.HasPrefix(e.Claim, id) {
 			return

@@ -29,7 +29,7 @@ func offendingReads(f expect.Failure) []expect.Read {
 	reads = preferring(reads, func(r expect.Read) bool { return !slices.Contains(totals, r.Metric) })
 	reads = preferring(reads, func(r expect.Read) bool { return r.Miss < 0 })
 	if len(reads) == 0 { // && and all() stop at the first false operand
-		reads = f.Reads[max(0, len(f.Reads)-1):]
+		reads = lastOf(f.Reads, 1)
 	}
 	return where(reads, func(r expect.Read) bool {
 		hasCases := slices.Contains([]string{"trust", "claims", "claim"}, topicOf(r)) && !strings.HasPrefix(r.Metric, "trust.evicted.")

@@ -55,7 +55,7 @@ func (s *trustSurvey) claimCases() (all []*claimCase) {
 		}
 		for _, c := range open[e.Node] {
 			resolves := e.Kind == trace.ClaimResolved && e.Claim == c.received.Claim && e.Peer == c.received.Peer
-			forgets := e.Kind == trace.NodeUp && e.Lose >= trace.LoseState
+			forgets := losesState(e)
 			if c.isUndecided() && (resolves || forgets) {
 				c.update(e)
 			}
@@ -165,7 +165,7 @@ func (s *trustSurvey) addFullQueue(node string) {
 	waiting := make([]int64, len(s.names))
 	for _, e := range s.events {
 		switch {
-		case e.Kind == trace.NodeUp && e.Lose >= trace.LoseState:
+		case losesState(&e):
 			waiting[e.Node] = 0
 		case e.Kind == trace.ClaimResolved && e.State != observe.ClaimDisputed.String():
 			waiting[e.Node]--

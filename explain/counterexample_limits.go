@@ -165,8 +165,6 @@ func (s *trustSurvey) noteUnseenLies(peer sim.NodeID) {
 	s.noteLimit("no honest node judged a false proposal by %s; %s", s.name(peer), unseen)
 }
 
-func losesState(e *trace.Event) bool { return e.Kind == trace.NodeUp && e.Lose >= trace.LoseState }
-
 func (s *trustSurvey) isHonestBlock(e *trace.Event) bool {
 	return e.Kind == trace.TrustUpdated && e.To == blocked && len(s.rolesOf(e.Node)) == 0
 }

@@ -14,8 +14,7 @@ func (p *RecordedRun) dropsWhileCarried(of *trace.Event) ([]CausalChain, error) 
 		if e.IsCarried() && e.ID == of.ID {
 			isUnderWay = e.Kind == trace.SessionOffer
 		}
-		isLoss := e.Kind == trace.EnvelopeDropped && e.Flow.Name == "" && e.Reason != trace.Duplicate
-		return isUnderWay && isLoss && len(w.events) < maxCarrierDrops
+		return isUnderWay && isLoss(e) && e.Flow.Name == "" && len(w.events) < maxCarrierDrops
 	}
 	if err := p.playUntilPanic(w); err != nil {
 		return nil, err

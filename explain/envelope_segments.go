@@ -140,10 +140,7 @@ func (p *RecordedRun) segmentsOf(e *trace.Event) ([]CausalChain, error) {
 	if _, err := p.playWithSent(f, f.sent); err != nil {
 		return nil, err
 	}
-	chain := CausalChain{Title: "its segments and their acknowledgements", Steps: f.steps, Left: max(0, len(f.steps)-maxSteps)}
-	if chain.Left > 0 {
-		chain.Steps = append(f.steps[:maxSteps/2:maxSteps/2], f.steps[len(f.steps)-maxSteps/2:]...)
-	}
+	chain := abridgedChain("its segments and their acknowledgements", f.steps, func(s Step) Step { return s })
 	chain.Steps = append(chain.Steps, Step{Text: f.outcome()})
 	return []CausalChain{chain}, nil
 }

@@ -1,6 +1,7 @@
 package explain
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 	"time"
@@ -114,6 +115,20 @@ func (s *eventFormatter) observe(e *trace.Event) {
 
 func isOfFault(e *trace.Event) bool { return e.Kind == trace.FaultBegin || e.Kind == trace.FaultEnd }
 
+func losesState(e *trace.Event) bool { return e.Kind == trace.NodeUp && e.Lose >= trace.LoseState }
+
+// isDelivery reports whether a message arrives, in an envelope or through a session.
+func isDelivery(e *trace.Event) bool {
+	return e.Kind == trace.EnvelopeDelivered || e.Kind == trace.SessionDeliver
+}
+
+// isLoss reports whether a packet is dropped. A duplicate is no loss, since another copy came first.
+func isLoss(e *trace.Event) bool {
+	return e.Kind == trace.EnvelopeDropped && e.Reason != trace.Duplicate
+}
+
+func bySeq(a, b trace.Event) int { return cmp.Compare(a.Seq, b.Seq) }
+
 // faultAsCause describes the fault of an event as a cause of another one.
 func faultAsCause(begin *trace.Event) string {
 	return fmt.Sprintf("%s, which began at %v", faultName(begin), begin.T)
@@ -141,7 +156,7 @@ func (s *eventFormatter) list(ids []sim.NodeID, between string) string {
 // step returns an event as a step of an explanation.
 func (s *eventFormatter) step(e *trace.Event) Step {
 	step := Step{T: e.T, Seq: e.Seq, Text: s.sentence(e), logged: trace.IsLogLine(e)}
-	if e.Kind == trace.EnvelopeDropped && e.Reason != trace.Duplicate || e.Kind == trace.SessionDrop {
+	if isLoss(e) || e.Kind == trace.SessionDrop {
 		step.dropped = step.Text
 	}
 	for _, seq := range e.Because {

@@ -52,6 +52,17 @@ type OmittedEvents struct {
 // maxSteps bounds a chain: nobody reads more, and a flood has hundreds.
 const maxSteps = 40
 
+// abridgedChain makes a step of each item; of a long list only of the first and the last.
+func abridgedChain[T any](title string, items []T, stepOf func(T) Step) CausalChain {
+	chain := CausalChain{Title: title, Steps: []Step{}, Left: max(0, len(items)-maxSteps)}
+	for i := range items {
+		if i < maxSteps/2 || i >= len(items)-maxSteps/2 {
+			chain.Steps = append(chain.Steps, stepOf(items[i]))
+		}
+	}
+	return chain
+}
+
 // ExplainEnvelope says what happened to the envelope whose id is id, or is the only one
 // that begins with it. id may also be the name of a message, such as "t1/3" or "t1/3@n2".
 func ExplainEnvelope(p *RecordedRun, id string) (*Explanation, error) {
@@ -124,7 +135,7 @@ func ExplainDrop(p *RecordedRun, seq uint64) (*Explanation, error) {
 	w := &eventRecorder{eventFormatter: p.formatter(), match: func(e *trace.Event) bool {
 		return (ofPacket(e) || e.Kind == trace.StorePut) && e.ID == drop.ID
 	}}
-	if _, err := p.play(w); err != nil {
+	if _, err := p.Play(w); err != nil {
 		return nil, err
 	}
 	x := &Explanation{
@@ -173,6 +184,8 @@ type eventSink func(*trace.Event)
 
 // Emit implements trace.Sink.
 func (f eventSink) Emit(e *trace.Event) { f(e) }
+
+var ignoreEvents eventSink = func(*trace.Event) {}
 
 // eventRecorder is a sink that keeps the events that match.
 type eventRecorder struct {
@@ -233,9 +246,9 @@ func findEvent(events []trace.Event, seq uint64) *trace.Event {
 
 // lastDelivery returns the last recorded delivery, or nil.
 func (w *eventRecorder) lastDelivery() *trace.Event {
-	for i, e := range slices.Backward(w.events) {
-		if e.Kind == trace.EnvelopeDelivered || e.Kind == trace.SessionDeliver {
-			return &w.events[i]
+	for i := range slices.Backward(w.events) {
+		if e := &w.events[i]; isDelivery(e) {
+			return e
 		}
 	}
 	return nil
@@ -254,17 +267,13 @@ func (w *eventRecorder) causeChain(seq uint64) []trace.Event {
 // describe puts events into words; of a long list only the first and the last.
 func (w *eventRecorder) describe(title string, events []trace.Event) CausalChain {
 	events, levels := w.foldReceivers(events)
-	a := CausalChain{Title: title, Steps: []Step{}, Left: max(0, len(events)-maxSteps)}
-	for i := range events {
-		if a.Left == 0 || i < maxSteps/2 || i >= len(events)-maxSteps/2 {
-			step := w.step(&events[i])
-			if heard := levels[step.Seq]; heard != nil {
-				step.Text += "; " + human.List(heard, mostNamed)
-			}
-			a.Steps = append(a.Steps, step)
+	return abridgedChain(title, events, func(e trace.Event) Step {
+		step := w.step(&e)
+		if heard := levels[step.Seq]; heard != nil {
+			step.Text += "; " + human.List(heard, mostNamed)
 		}
-	}
-	return a
+		return step
+	})
 }
 
 // summary says what happened to the copies of one envelope.

@@ -56,7 +56,7 @@ func explainFailure(p *RecordedRun, name string) (*Explanation, error) {
 	if p.Scenario == nil {
 		return p.explainTracedFailure(name)
 	}
-	r, err := p.play(eventSink(func(*trace.Event) {}))
+	r, err := p.Play(ignoreEvents)
 	why := &failureExplainer{run: p, result: r, Explanation: Explanation{Accounts: []CausalChain{}}}
 	if crash := customPanic(err); crash != nil && name == "" {
 		return why.panicked(crash)
@@ -156,6 +156,12 @@ func (q *failureExplainer) addAnswer(format string, args ...any) {
 	q.Answer = append(q.Answer, fmt.Sprintf(format, args...))
 }
 
+// addGroups adds a heading, and lists the groups below it.
+func (q *failureExplainer) addGroups(groups *dropGroups, format string, args ...any) {
+	q.addAnswer(format, args...)
+	q.Answer = append(q.Answer, groups.lines("  ")...)
+}
+
 // addValues adds the values that an expression read. Without the expression, they get units but aren't rounded.
 func (q *failureExplainer) addValues(label, expr, values string) {
 	q.Answer = append(q.Answer, label+metricdef.FormatFound(expr, values))
@@ -166,11 +172,13 @@ func (q *failureExplainer) scenario() *schema.Scenario {
 	return q.run.Scenario.WithDefaults()
 }
 
-// watch repeats the run up to a time. attach gets its metrics before the first event, and
-// afterwards they are as an expectation saw them at that time.
-func (q *failureExplainer) watch(at clock.Time, attach func(*observe.Metrics), look eventSink) error {
-	_, err := q.worldAt(at, attach, look)
-	return err
+// watch repeats the run up to a time, and returns its metrics as an expectation saw them then.
+func (q *failureExplainer) watch(at clock.Time, look eventSink) (*observe.Metrics, error) {
+	w, err := q.worldAt(at, func(*observe.Metrics) {}, look)
+	if err != nil {
+		return nil, err
+	}
+	return w.Metrics(), nil
 }
 
 // invariant follows the event that broke an invariant back to its origin.
@@ -214,7 +222,7 @@ func (q *failureExplainer) invariantCauses(i trace.Invariant) error {
 // oldestOpenCopy follows the oldest copy that has no end after event seq.
 func (q *failureExplainer) oldestOpenCopy(seq uint64) error {
 	o := &InFlight{until: seq}
-	if _, err := q.run.play(o); err != nil {
+	if _, err := q.run.Play(o); err != nil {
 		return err
 	}
 	if oldest, t := o.Oldest(); oldest != 0 {
@@ -405,7 +413,7 @@ func (q *failureExplainer) hasGoCode() bool {
 
 // lastEvents lists the last events before the failure.
 func (q *failureExplainer) lastEvents(f expect.Failure) error {
-	t := &recentEvents{names: q.run.Names, until: f.At, ofHosts: q.hasHosts()}
+	t := &recentEvents{until: f.At, ofHosts: q.hasHosts()}
 	for _, id := range f.Nodes {
 		for n, name := range q.run.Names {
 			if name == id {

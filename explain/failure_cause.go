@@ -68,8 +68,7 @@ func (a *FailureReport) findCause(s *schema.Scenario, r *scenarios.Result, o sce
 		a.Cause = &q.Explanation
 	}
 	if len(q.Accounts) > 0 {
-		steps := q.Accounts[0].Steps
-		for _, s := range steps[max(0, len(steps)-LastEvents):] {
+		for _, s := range lastOf(q.Accounts[0].Steps, LastEvents) {
 			a.Events = append(a.Events, fmt.Sprintf("%14v  #%-7d %s", s.T, s.Seq, s.Text))
 		}
 	}

@@ -101,7 +101,6 @@ func (w *changeWatch) isOtherRoute(e *trace.Event) bool {
 
 // account describes the latest changes. The types take turns, so that a frequent one doesn't bury a rare one.
 func (w *changeWatch) account() CausalChain {
-	bySeq := func(a, b trace.Event) int { return cmp.Compare(a.Seq, b.Seq) }
 	events := slices.Concat(slices.Collect(maps.Values(w.latest))...)
 	slices.SortFunc(events, bySeq)
 	later, turn := map[changeType]int{}, map[uint64]int{}

@@ -136,7 +136,6 @@ func verdictOf(r *scenarios.Result, id failure.Identity) string {
 // recentEvents is a sink that keeps the last events at some nodes until a time. Without
 // nodes it keeps drops and everything that is not about envelopes.
 type recentEvents struct {
-	names []string
 	nodes []sim.NodeID
 	until clock.Time
 	last  []trace.Event

@@ -50,7 +50,7 @@ func (p *RecordedRun) explainTracedFailure(name string) (*Explanation, error) {
 		}
 	}
 	before := &eventRecorder{eventFormatter: p.formatter(), match: func(e *trace.Event) bool {
-		return e.T <= first.T && (e.Kind == trace.FaultBegin || e.Kind == trace.FaultEnd || e.Kind == trace.EnvelopeDropped && e.Reason != trace.Duplicate)
+		return e.T <= first.T && (isOfFault(e) || isLoss(e))
 	}}
 	if err := p.read(before); err != nil {
 		return nil, err
@@ -78,7 +78,7 @@ func (p *RecordedRun) explainTracedRoute(a, b string, at time.Duration) (*Explan
 	var last *trace.Event
 	err = p.read(eventSink(func(e *trace.Event) {
 		changes.Emit(e)
-		ends := e.Kind == trace.EnvelopeDelivered || e.Kind == trace.EnvelopeDropped && e.Reason != trace.Duplicate
+		ends := e.Kind == trace.EnvelopeDelivered || isLoss(e)
 		if ends && e.T <= clock.Time(at) && e.Origin == from && e.Destination == to {
 			last = new(e.Clone())
 		}

@@ -89,7 +89,7 @@ func category(e *trace.Event) string {
 		return fmt.Sprintf("%q", e.What)
 	case ofPacket(e) || e.Kind == trace.TransmissionRescheduled || e.Kind == trace.PayloadBytes || e.Kind == trace.StorePut:
 		return "packet"
-	case e.Kind == trace.FaultBegin || e.Kind == trace.FaultEnd:
+	case isOfFault(e):
 		return "fault"
 	}
 	return e.Kind.String()
@@ -107,7 +107,7 @@ func (h *history) Emit(e *trace.Event) {
 	h.countDrop(e)
 	counted := true
 	switch {
-	case e.Kind == trace.FaultBegin || e.Kind == trace.FaultEnd:
+	case isOfFault(e):
 		h.faults = append(h.faults, new(e.Clone()))
 	case e.Kind == trace.NodeDown || e.Kind == trace.NodeUp && h.crashed[e.Node]:
 		h.crashed[e.Node] = true

@@ -59,9 +59,9 @@ func customPanic(err error) *scenarios.Crash {
 	return nil
 }
 
-// playUntilPanic is play for questions that the events before a panic in custom code can answer.
+// playUntilPanic is Play for questions that the events before a panic in custom code can answer.
 func (p *RecordedRun) playUntilPanic(sink trace.Sink) error {
-	_, err := p.play(sink)
+	_, err := p.Play(sink)
 	return exceptPanic(err)
 }
 
@@ -83,7 +83,7 @@ func (q *failureExplainer) panicked(crash *scenarios.Crash) (*Explanation, error
 	if crash.Node == "" {
 		at.Cause = crash.Event
 	} else {
-		at.Node = sim.NodeID(slices.Index(q.run.Names, crash.Node))
+		at.Node = q.run.numberOf(crash.Node)
 	}
 	did, does := "panicked", "panics"
 	if !crash.Panicked() {

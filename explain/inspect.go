@@ -5,7 +5,6 @@ import (
 
 	"meshsim/scenarios"
 	"meshsim/scenarios/run"
-	"meshsim/trace"
 )
 
 // Inspect returns the state of the mesh at a time, with the nodes of the given ids, or
@@ -16,7 +15,7 @@ func Inspect(p *RecordedRun, at time.Duration, ids []string) (*scenarios.Snapsho
 		return p.inspectTrace(at, ids)
 	}
 	if !p.Recorded() && p.Scenario.Record != nil {
-		if _, err := p.play(eventSink(func(*trace.Event) {})); err != nil {
+		if _, err := p.Play(ignoreEvents); err != nil {
 			return nil, err
 		}
 	}

@@ -45,7 +45,7 @@ func Logs(p *RecordedRun, node string) ([]LogLine, error) {
 	var err error
 	if p.open != nil {
 		err = p.read(collect)
-	} else if _, err = p.play(collect); customPanic(err) != nil {
+	} else if _, err = p.Play(collect); customPanic(err) != nil {
 		err = nil
 		p.addNote("the run ended in a panic; `explain` shows it")
 	}
@@ -145,11 +145,11 @@ func (t logTail) latest(n int, nodes ...sim.NodeID) []*trace.Event {
 	for _, lines := range t {
 		all = append(all, lines...)
 	}
-	bySeq := func(a, b *trace.Event) int { return cmp.Compare(a.Seq, b.Seq) }
-	slices.SortFunc(all, bySeq)
+	inOrder := func(a, b *trace.Event) int { return cmp.Compare(a.Seq, b.Seq) }
+	slices.SortFunc(all, inOrder)
 	own := lastOf(where(all, func(e *trace.Event) bool { return slices.Contains(nodes, e.Node) }), n/2)
 	rest := lastOf(where(all, func(e *trace.Event) bool { return !slices.Contains(own, e) }), n-len(own))
-	return slices.SortedFunc(slices.Values(slices.Concat(own, rest)), bySeq)
+	return slices.SortedFunc(slices.Values(slices.Concat(own, rest)), inOrder)
 }
 
 // logsBefore adds the latest log lines up to a time, and prefers the nodes that text names.

@@ -5,7 +5,6 @@ import (
 
 	"meshsim/clock"
 	"meshsim/trace"
-	"meshsim/trace/observe"
 	"meshsim/verdict/expect"
 )
 
@@ -16,7 +15,7 @@ func (q *failureExplainer) consentDecisions(r expect.Read, at clock.Time) error 
 	warmup := clock.Time(q.scenario().Measure.Warmup)
 	matching := &eventRecorder{eventFormatter: q.run.formatter()}
 	others := &eventRecorder{eventFormatter: q.run.formatter()}
-	err := q.watch(at, func(*observe.Metrics) {}, func(e *trace.Event) {
+	_, err := q.watch(at, func(e *trace.Event) {
 		if e.Kind != trace.ConsentDecided || e.T < warmup {
 			return
 		}

@@ -56,7 +56,7 @@ func (q *failureExplainer) changes(metric string, at clock.Time, filter func(*tr
 	if group == "control_bytes" {
 		counter = func() int64 { return s.ControlBytes[strings.TrimPrefix(metric, "control_bytes.")] }
 	}
-	err := q.watch(at, func(m *observe.Metrics) { metrics = m }, func(e *trace.Event) {
+	_, err := q.worldAt(at, func(m *observe.Metrics) { metrics = m }, func(e *trace.Event) {
 		if !filter(e) {
 			return
 		}
@@ -96,8 +96,7 @@ func (q *failureExplainer) volume(r expect.Read, at clock.Time) error {
 	case key == ".envelopes":
 		one, many = "envelope", "envelopes"
 	}
-	q.addAnswer("%s, by message type:", human.PlainPlural(groups.total, one, many))
-	q.Answer = append(q.Answer, groups.lines("  ")...)
+	q.addGroups(groups, "%s, by message type:", human.PlainPlural(groups.total, one, many))
 	if r.Metric == "copies.in_flight" { // the first message of a type has probably arrived
 		return nil
 	}
@@ -117,7 +116,7 @@ type increases map[sim.NodeID]map[sim.NodeID][]increase
 // subjectOf returns the nodes and the id that link the beginning and the end of some work.
 func subjectOf(e *trace.Event) (node, peer sim.NodeID, id string) {
 	switch {
-	case e.Kind == trace.ClaimReceived || e.Kind == trace.ClaimResolved:
+	case isClaimEvent(e):
 		return e.Node, sim.NoNode, e.Claim
 	case e.Kind.OfEnvelope():
 		return e.Origin, e.Destination, e.ID.String()
@@ -181,7 +180,7 @@ func (q *failureExplainer) occurrences(r expect.Read, at clock.Time) error {
 	replaces := r.Metric == "handshakes.pending" || r.Metric == "handshakes.overdue"
 	var delivery trace.Event // the latest one
 	value, err := q.changes(r.Metric, at, func(e *trace.Event) bool { return !e.Kind.OfEnvelope() || e.Type == "LIP_EVIDENCE" }, func(e *trace.Event, by int64) {
-		if e.Kind == trace.EnvelopeDelivered || e.Kind == trace.SessionDeliver {
+		if isDelivery(e) {
 			delivery = e.Clone()
 		}
 		switch {
@@ -232,8 +231,8 @@ func (q *failureExplainer) mayBeTooHigh(r expect.Read) bool {
 // protocolTimes explains a number of a distribution by its finished cases, or by its censored
 // ones if the number depends on them.
 func (q *failureExplainer) protocolTimes(r expect.Read, at clock.Time) error {
-	var metrics *observe.Metrics
-	if err := q.watch(at, func(m *observe.Metrics) { metrics = m }, func(*trace.Event) {}); err != nil {
+	metrics, err := q.watch(at, ignoreEvents)
+	if err != nil {
 		return err
 	}
 	name := strings.TrimSuffix(r.Metric, path.Ext(r.Metric))

@@ -49,14 +49,13 @@ func (q *failureExplainer) dropsWhere(title string, match func(*trace.Event) boo
 		}
 		groups.add(w, e)
 	}}
-	if _, err := q.run.play(look); err != nil || first == nil {
+	if _, err := q.run.Play(look); err != nil || first == nil {
 		return err
 	}
 	if title != "" {
 		title = " (" + title + ")"
 	}
-	q.addAnswer("%s dropped%s:", human.PlainPlural(groups.total, "packet was", "packets were"), title)
-	q.Answer = append(q.Answer, groups.lines("  ")...)
+	q.addGroups(groups, "%s dropped%s:", human.PlainPlural(groups.total, "packet was", "packets were"), title)
 	if first.Seq == 0 { // a suppression has no number
 		return q.event(first.Cause)
 	}
@@ -97,11 +96,10 @@ func (q *failureExplainer) link(r expect.Read, at clock.Time) error {
 			}
 		}
 	})
-	if _, err := q.run.play(look); err != nil || groups.total == 0 {
+	if _, err := q.run.Play(look); err != nil || groups.total == 0 {
 		return err
 	}
-	q.addAnswer("%s from %s to %s, by message type:", human.PlainPlural(groups.total, "packet", "packets"), a, b)
-	q.Answer = append(q.Answer, groups.lines("  ")...)
+	q.addGroups(groups, "%s from %s to %s, by message type:", human.PlainPlural(groups.total, "packet", "packets"), a, b)
 	if longest > 0 && (r.Field == "queue_max" || strings.HasPrefix(r.Field, "wait_")) {
 		q.addAnswer("the longest queueing delay on the link was %v", longest)
 		return q.messageChain(waited, "the packet that waited longest, ")

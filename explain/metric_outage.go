@@ -43,7 +43,7 @@ func (q *failureExplainer) outage(r expect.Read, _ clock.Time) error {
 	}
 	end := &outageEnd{eventFormatter: q.run.formatter(), outage: o, from: q.run.numberOf(o.From), to: q.run.numberOf(o.To)}
 	end.lastSeenAt = sim.NoNode
-	if _, err := q.run.play(end); err != nil {
+	if _, err := q.run.Play(end); err != nil {
 		return err
 	}
 	q.addAnswer("%s", end.summary())
@@ -164,7 +164,7 @@ func (x *outageEnd) steps() (steps []Step) {
 	if len(clues) == 0 {
 		clues = where(x.changes, isControl)
 	}
-	for _, e := range clues[max(len(clues)-maxRepairSteps, 0):] {
+	for _, e := range lastOf(clues, maxRepairSteps) {
 		step := x.step(&e)
 		if isControl(e) {
 			step.Text = fmt.Sprintf("%s receives %s from %s", x.name(e.Node), trace.Brief(e.Type), x.name(e.Origin))

@@ -26,7 +26,8 @@ type state struct {
 // stateAt repeats the run up to a time.
 func (q *failureExplainer) stateAt(at clock.Time) (*state, error) {
 	s := &state{eventFormatter: q.run.formatter(), at: at, changed: map[subject]Step{}, started: make([]Step, len(q.run.Names))}
-	return s, q.watch(at, func(m *observe.Metrics) { s.metrics = m }, func(e *trace.Event) {
+	var err error
+	s.metrics, err = q.watch(at, func(e *trace.Event) {
 		switch s.observe(e); e.Kind {
 		case trace.TrustUpdated:
 			s.changed[subject{e.Node, e.Peer}] = s.step(e)
@@ -38,24 +39,20 @@ func (q *failureExplainer) stateAt(at clock.Time) (*state, error) {
 			}
 		}
 	})
+	return s, err
 }
 
 // account describes each subject, with the latest events that led to its state as grounds.
 func (s *state) account(metric string, all []subject, describe func(subject) string) CausalChain {
-	a := CausalChain{Title: "cases counted by " + metric, Steps: []Step{}, Left: max(0, len(all)-maxSteps)}
-	for i, x := range all {
-		if a.Left > 0 && i >= maxSteps/2 && i < len(all)-maxSteps/2 {
-			continue
-		}
+	return abridgedChain("cases counted by "+metric, all, func(x subject) Step {
 		last := s.changed[x]
 		grounds := []Step{last, s.started[x.node]}
 		if x.peer != sim.NoNode {
 			grounds = append(grounds, s.started[x.peer])
 		}
 		grounds = where(grounds, func(g Step) bool { return g.Seq != 0 && g.Seq >= last.Seq })
-		a.Steps = append(a.Steps, Step{T: s.at, Text: describe(x), Grounds: grounds})
-	}
-	return a
+		return Step{T: s.at, Text: describe(x), Grounds: grounds}
+	})
 }
 
 // examplePairs limits the pairs in a short explanation, since dozens would push the cause off the screen.

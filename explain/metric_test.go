@@ -20,7 +20,7 @@ func TestEveryMetricIsExplained(t *testing.T) {
 	testsize.FullOnly(t)
 	p, err := OfScenario(scenarioNamed(t, "three-nodes"), scenarios.Options{})
 	require.NoError(t, err)
-	result, err := p.play(eventSink(func(*trace.Event) {}))
+	result, err := p.Play(eventSink(func(*trace.Event) {}))
 	require.NoError(t, err)
 	for _, metric := range append(expect.Metrics(), "traffic.in_time") {
 		require.NotNil(t, explainerOf(metric), metric)
@@ -33,7 +33,7 @@ func TestEveryMetricCanLookForACounterexample(t *testing.T) {
 	testsize.FullOnly(t)
 	p, err := OfScenario(scenarioNamed(t, "false-citation"), scenarios.Options{})
 	require.NoError(t, err)
-	result, err := p.play(eventSink(func(*trace.Event) {}))
+	result, err := p.Play(eventSink(func(*trace.Event) {}))
 	require.NoError(t, err)
 	for _, metric := range expect.Metrics() {
 		for _, miss := range []int{-1, 1} {
@@ -51,7 +51,7 @@ func TestConservationIsExplainedByEnvelopeOrOldestPacket(t *testing.T) {
 	p, err := OfScenario(scenarioNamed(t, "three-nodes"), scenarios.Options{})
 	require.NoError(t, err)
 	var sent trace.Event
-	_, err = p.play(eventSink(func(e *trace.Event) {
+	_, err = p.Play(eventSink(func(e *trace.Event) {
 		if e.Kind == trace.EnvelopeSent && sent.Seq == 0 {
 			sent = e.Clone()
 		}

@@ -66,7 +66,7 @@ func (b *nodeObserver) Emit(e *trace.Event) {
 	if e.Seq == 0 || e.T > b.until {
 		return
 	}
-	if e.Kind == trace.EnvelopeDropped && e.Control && e.Reason != trace.Duplicate && slices.Contains(b.nodes, e.Destination) {
+	if isLoss(e) && e.Control && slices.Contains(b.nodes, e.Destination) {
 		ends := [2]sim.NodeID{e.Destination, e.Origin}
 		if b.lost[ends] == nil {
 			b.lost[ends] = newDropGroups()
@@ -111,7 +111,7 @@ func (b *nodeObserver) trustChanges(node, peer sim.NodeID, before uint64) (turns
 		case e.Seq >= before:
 			return turns
 		case e.Node != node:
-		case e.Kind == trace.NodeUp && e.Lose >= trace.LoseState:
+		case losesState(e):
 			turns = append(turns[:0], e)
 		case e.Kind == trace.TrustUpdated && e.Peer == peer:
 			turns = append(turns, e)

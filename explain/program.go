@@ -1,7 +1,6 @@
 package explain
 
 import (
-	"cmp"
 	"encoding/json"
 	"fmt"
 	"maps"
@@ -24,7 +23,7 @@ func (q *failureExplainer) program() (*Explanation, error) {
 	q.Answer = strings.Split(said, "\n")
 	q.Hints.KeepExact(said)
 	var failed *trace.Event
-	_, err := q.run.play(eventSink(func(e *trace.Event) {
+	_, err := q.run.Play(eventSink(func(e *trace.Event) {
 		if e.Kind == trace.ProgramAnswer && e.Why != "" && failed == nil {
 			failed = new(e.Clone())
 		}
@@ -120,7 +119,7 @@ func (q *failureExplainer) reportChanges(node, name string, at clock.Time) error
 		if value := string(answer.Report[name]); value != "" && value != last {
 			last = value
 			chain.Steps = append(chain.Steps, Step{T: e.T, Seq: e.Seq, Text: fmt.Sprintf("%s reports %s = %s", node, name, value)})
-			chain.Steps = chain.Steps[max(0, len(chain.Steps)-LastEvents):]
+			chain.Steps = lastOf(chain.Steps, LastEvents)
 		}
 	}))
 	if len(chain.Steps) > 0 {
@@ -139,7 +138,7 @@ func (q *failureExplainer) ownEvents(at clock.Time) error {
 		}
 	}))
 	events := slices.Concat(slices.Collect(maps.Values(latest))...)
-	slices.SortFunc(events, func(a, b trace.Event) int { return cmp.Compare(a.Seq, b.Seq) })
+	slices.SortFunc(events, bySeq)
 	chain := CausalChain{Title: "the programs' own events"}
 	for _, e := range lastOf(events, maxNodeEvents) {
 		chain.Steps = append(chain.Steps, Step{T: e.T, Seq: e.Seq, Text: w.standalone(&e)})

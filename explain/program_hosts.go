@@ -51,7 +51,7 @@ func (q *failureExplainer) hostLiveness(failedAt clock.Time) error {
 		lastLines("the last rare log lines of "+format.name(odd)+", whose reports differ from the others'", signs, format, isRare),
 		lastLines("the last stalls", signs, format, isStall),
 	}
-	q.Accounts = append(slices.DeleteFunc(chains, func(c CausalChain) bool { return len(c.Steps) == 0 }), q.Accounts...)
+	q.Accounts = append(where(chains, hasSteps), q.Accounts...)
 	return nil
 }
 
@@ -96,7 +96,7 @@ func goroutines(title string, stuck []liveness.Stuck, end clock.Time) CausalChai
 
 func repeatedLines(signs *liveness.Signs, format *eventFormatter) CausalChain {
 	chain := CausalChain{Title: "log lines that keep repeating after the last fault"}
-	for _, line := range signs.Repeated[max(len(signs.Repeated)-maxSigns, 0):] {
+	for _, line := range lastOf(signs.Repeated, maxSigns) {
 		chain.Steps = append(chain.Steps, format.repeatedStep(line.Event, int64(line.InQuiet)))
 	}
 	return chain
@@ -104,12 +104,9 @@ func repeatedLines(signs *liveness.Signs, format *eventFormatter) CausalChain {
 
 func lastLines(title string, signs *liveness.Signs, format *eventFormatter, wanted func(liveness.Line) bool) CausalChain {
 	chain := CausalChain{Title: title}
-	for _, line := range slices.Backward(signs.Log) {
-		if len(chain.Steps) < maxSigns && wanted(line) {
-			chain.Steps = append(chain.Steps, format.step(line.Event))
-		}
+	for _, line := range lastOf(where(signs.Log, wanted), maxSigns) {
+		chain.Steps = append(chain.Steps, format.step(line.Event))
 	}
-	slices.Reverse(chain.Steps)
 	return chain
 }
 

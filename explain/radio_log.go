@@ -112,18 +112,10 @@ func (a *airLog) endingAt(node sim.NodeID, t clock.Time) *frame {
 	return a.lastFrame(node, func(f *frame) bool { return f.end == t })
 }
 
-// radioLink is link for radio links only.
+// radioLink returns the radio link between two nodes if it is up at a time, or nil. It ignores faults.
 func (a *airLog) radioLink(from, to sim.NodeID, t clock.Time) *topology.MeshLink {
-	if l := a.link(from, to, t); l != nil && l.Radio {
-		return l
-	}
-	return nil
-}
-
-// link returns the link between two nodes if it is up at a time, or nil. It ignores faults.
-func (a *airLog) link(from, to sim.NodeID, t clock.Time) *topology.MeshLink {
 	l, linked := a.mesh.Find(from, to)
-	if !linked {
+	if !linked || !l.Radio {
 		return nil
 	}
 	first, planned := slices.BinarySearchFunc(a.mesh.Contacts, 0, func(c world.Contact, _ int) int { return cmp.Or(int(c.From-from), int(c.To-to)) })

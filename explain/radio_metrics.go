@@ -19,8 +19,8 @@ const busiestRadios = 5
 
 // channelLoad explains a radio metric by the nodes that send most, or whose channel is busiest.
 func (q *failureExplainer) channelLoad(r expect.Read, at clock.Time) error {
-	var metrics *observe.Metrics
-	if err := q.watch(at, func(m *observe.Metrics) { metrics = m }, func(*trace.Event) {}); err != nil {
+	metrics, err := q.watch(at, ignoreEvents)
+	if err != nil {
 		return err
 	}
 	by, sum := metrics.RadioDetails(), metrics.Summary().Radio
@@ -56,7 +56,7 @@ func (q *failureExplainer) worstHour(_ expect.Read, at clock.Time) error {
 	var sum trace.Summary
 	var last trace.Event
 	worst := 0.0
-	err := q.watch(at, func(m *observe.Metrics) { metrics = m }, func(e *trace.Event) {
+	_, err := q.worldAt(at, func(m *observe.Metrics) { metrics = m }, func(e *trace.Event) {
 		if e.Kind != trace.RadioFrame {
 			return
 		}
@@ -85,11 +85,10 @@ func (q *failureExplainer) framesBySender(r expect.Read, at clock.Time) error {
 	}
 	frames := human.PlainPlural(groups.total, "frame", "frames")
 	if r.Metric == "radio.retries" {
-		q.addAnswer("%s repeated an earlier one, usually because no acknowledgement arrived:", frames)
+		q.addGroups(groups, "%s repeated an earlier one, usually because no acknowledgement arrived:", frames)
 	} else {
-		q.addAnswer("%s, by sender:", frames)
+		q.addGroups(groups, "%s, by sender:", frames)
 	}
-	q.Answer = append(q.Answer, groups.lines("  ")...)
 	return nil
 }
 
@@ -99,7 +98,7 @@ func (q *failureExplainer) collisions(_ expect.Read, at clock.Time) error {
 	collided := func(e *trace.Event) bool {
 		return e.Reason == trace.Collision && (e.Kind == trace.EnvelopeDropped || e.LeavesLink()) && e.T >= warmUp && e.T <= at
 	}
-	err := q.watch(at, func(*observe.Metrics) {}, func(e *trace.Event) {
+	_, err := q.watch(at, func(e *trace.Event) {
 		if collided(e) {
 			groups.count("at "+q.run.Names[e.Peer], 1, e.ID)
 		}
@@ -111,7 +110,6 @@ func (q *failureExplainer) collisions(_ expect.Read, at clock.Time) error {
 		q.addAnswer("no packet collided")
 		return nil
 	}
-	q.addAnswer("%s collided:", human.PlainPlural(groups.total, "packet", "packets"))
-	q.Answer = append(q.Answer, groups.lines("  ")...)
+	q.addGroups(groups, "%s collided:", human.PlainPlural(groups.total, "packet", "packets"))
 	return q.history("collisions", at, collided)
 }

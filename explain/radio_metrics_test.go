@@ -31,7 +31,7 @@ func checkRadioCounts(t *testing.T, seen map[string]bool) {
 func TestCollisionRatioIsExplainedByReceiver(t *testing.T) {
 	p, err := OfScenario(scenariotest.MustParse(t, crowdedLine), scenarios.Options{})
 	require.NoError(t, err)
-	result, err := p.play(eventSink(func(*trace.Event) {}))
+	result, err := p.Play(eventSink(func(*trace.Event) {}))
 	require.NoError(t, err)
 	q, radio := &failureExplainer{run: p, result: result}, result.Metrics.Radio
 	require.NoError(t, q.read(expect.Read{Metric: "radio.collision_ratio"}, clock.Time(result.SimNS)))

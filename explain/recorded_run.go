@@ -184,9 +184,9 @@ func (p *RecordedRun) recordedVerdict() string {
 	return p.end.Verdict
 }
 
-// play runs the scenario again and passes its events to sink. If only a trace is known,
+// Play runs the scenario again and passes its events to sink. If only a trace is known,
 // sink gets the events in it, and the result is nil.
-func (p *RecordedRun) play(sink trace.Sink) (*scenarios.Result, error) {
+func (p *RecordedRun) Play(sink trace.Sink) (*scenarios.Result, error) {
 	return p.playWithSent(sink, nil)
 }
 
@@ -209,11 +209,11 @@ func (p *RecordedRun) playWithSent(sink trace.Sink, onSent func(*mesh.Envelope))
 	return r, nil
 }
 
-// playUntil is play for a sink that needs only the start of the run. The sink may get later events too.
+// playUntil is Play for a sink that needs only the start of the run. The sink may get later events too.
 // The first run is always complete, since it must be compared with the record, and supplies the result.
 func (p *RecordedRun) playUntil(isEnough stopRule, sink trace.Sink) (*scenarios.Result, error) {
 	if p.whole == nil {
-		return p.play(sink)
+		return p.Play(sink)
 	}
 	o := p.options
 	o.Sinks, o.OnSent = p.excerpt.join(sink), nil

@@ -90,7 +90,7 @@ func (f *blockFinder) observe(e *trace.Event) {
 		f.linksDown[pair] = e.Kind == trace.LinkDown
 	case e.Kind == trace.NodeDown, e.Kind == trace.NodeUp:
 		f.nodesDown[e.Node] = e.Kind == trace.NodeDown
-		if e.Kind == trace.NodeUp && e.Lose >= trace.LoseState {
+		if losesState(e) {
 			maps.DeleteFunc(f.since, func(block nodePair, _ clock.Time) bool { return block[0] == e.Node })
 		}
 	default:

@@ -1,7 +1,6 @@
 package explain
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 
@@ -30,16 +29,12 @@ func newLoopWatch(s *eventFormatter, from, to sim.NodeID) *loopWatch {
 }
 
 func (w *loopWatch) add(e *trace.Event) {
-	keepLatest := func(events []trace.Event) []trace.Event {
-		events = append(events, e.Clone())
-		return events[max(0, len(events)-changesPerMember):]
-	}
 	change, isRoute := w.loops.reported.ChangeOf(e.Seq)
 	switch {
 	case isRoute && change.Destination == w.to:
-		w.changes[e.Node] = keepLatest(w.changes[e.Node])
+		w.changes[e.Node] = lastOf(append(w.changes[e.Node], e.Clone()), changesPerMember)
 	case e.Kind == trace.NodeDown, e.Kind == trace.NodeUp && e.T > 0, e.Kind == trace.LinkDown, e.Kind == trace.LinkUp:
-		w.outages[e.Node] = keepLatest(w.outages[e.Node])
+		w.outages[e.Node] = lastOf(append(w.outages[e.Node], e.Clone()), changesPerMember)
 	default:
 		return
 	}
@@ -48,7 +43,6 @@ func (w *loopWatch) add(e *trace.Event) {
 
 // history returns each member's latest route changes, and the members' outages since the first of those.
 func (w *loopWatch) history() (events []trace.Event) {
-	bySeq := func(a, b trace.Event) int { return cmp.Compare(a.Seq, b.Seq) }
 	members := w.loop[1:]
 	for _, member := range members {
 		events = append(events, w.changes[member]...)

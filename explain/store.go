@@ -13,7 +13,6 @@ import (
 	"meshsim/scenarios/topology"
 	"meshsim/sim"
 	"meshsim/trace"
-	"meshsim/trace/observe"
 	"meshsim/verdict/expect"
 )
 
@@ -181,16 +180,15 @@ func (q *failureExplainer) storeCounts(r expect.Read, at clock.Time) error {
 		}
 	})
 	if groups.all = where(groups.all, func(g *dropGroup) bool { return g.n > 0 }); err == nil {
-		q.addAnswer("%s:", human.PlainPlural(groups.total, one, many))
-		q.Answer = append(q.Answer, groups.lines("  ")...)
+		q.addGroups(groups, "%s:", human.PlainPlural(groups.total, one, many))
 	}
 	return err
 }
 
 // overhead explains store.overhead_ratio by its two counts.
 func (q *failureExplainer) overhead(r expect.Read, at clock.Time) error {
-	var metrics *observe.Metrics
-	if err := q.watch(at, func(m *observe.Metrics) { metrics = m }, func(*trace.Event) {}); err != nil {
+	metrics, err := q.watch(at, ignoreEvents)
+	if err != nil {
 		return err
 	}
 	q.addAnswer("the ratio is (transfers − deliveries) / deliveries, with %s", human.PlainPlural(metrics.Summary().Traffic.Delivered, "delivery", "deliveries"))

@@ -54,7 +54,7 @@ func (c *contactPlan) noteProgress(m *message, e *trace.Event) {
 		}
 		return
 	}
-	if furthest == nil || e.Kind != trace.EnvelopeDropped || e.Reason == trace.Duplicate {
+	if furthest == nil || !isLoss(e) {
 		return
 	}
 	isAhead := func(node sim.NodeID) bool { return node >= 0 && hops[node] < hops[furthest.holder] }

@@ -17,7 +17,7 @@ func (d sessionDrops) observe(e *trace.Event) {
 	switch {
 	case e.Kind == trace.SessionDeliver:
 		delete(d, nodePair{e.Peer, e.Node})
-	case e.Kind == trace.EnvelopeDropped && e.Reason != trace.Duplicate && slices.Contains(sessionTypes, e.Type):
+	case isLoss(e) && slices.Contains(sessionTypes, e.Type):
 		drop := new(e.Clone())
 		d[nodePair{e.Origin, e.Destination}] = drop
 		if back := (nodePair{e.Destination, e.Origin}); d[back] == nil || d[back].Origin == e.Origin { // the sender's own drop says more

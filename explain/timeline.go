@@ -259,7 +259,7 @@ func (n *phaseCollector) followMessage(m *phaseMessage, e *trace.Event) {
 	switch {
 	case m.InSession:
 		n.countSessionMessage(m, e)
-	case e.Kind == trace.EnvelopeDropped && e.Reason != trace.Duplicate:
+	case isLoss(e):
 		m.Data.phase.drops[e.Reason]++
 	}
 }

@@ -52,8 +52,7 @@ func (q *failureExplainer) submitted(d *deliveries) error {
 		q.addAnswer("no matching message was sent")
 		return nil
 	}
-	q.addAnswer("%s sent:", human.PlainPlural(groups.total, "message was", "messages were"))
-	q.Answer = append(q.Answer, groups.lines("  ")...)
+	q.addGroups(groups, "%s sent:", human.PlainPlural(groups.total, "message was", "messages were"))
 	return q.messageChain(d.sent[len(d.sent)-1].ID, "the last one, ")
 }
 
@@ -296,7 +295,7 @@ func (q *failureExplainer) redelivered(d *deliveries) error {
 	q.addAnswer("a node forgets a message's id in a restart that loses state, or after routing.seen_max newer ones")
 	reached := map[sim.NodeID]bool{}
 	return q.history("the deliveries of one such message, and its receivers' restarts", clock.Never, func(e *trace.Event) bool {
-		delivers := e.ID == m.ID && (e.Kind == trace.EnvelopeDelivered || e.Kind == trace.SessionDeliver)
+		delivers := e.ID == m.ID && isDelivery(e)
 		reached[e.Node] = reached[e.Node] || delivers
 		return delivers || e.Kind == trace.NodeUp && reached[e.Node]
 	})

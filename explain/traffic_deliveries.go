@@ -163,7 +163,7 @@ func (q *failureExplainer) deliveries(r expect.Read, at clock.Time) (*deliveries
 // noteLoss remembers why and when a message may have been lost.
 func noteLoss(m *message, e *trace.Event) {
 	h := &m.Data
-	if m.DropSeq == e.Seq || e.Kind == trace.EnvelopeDropped && e.Reason != trace.Duplicate && m.HasMisses() {
+	if m.DropSeq == e.Seq || isLoss(e) && m.HasMisses() {
 		if !m.HasMisses() {
 			h.drops = nil
 		}

@@ -123,7 +123,7 @@ func (q *failureExplainer) follow(id trace.EnvelopeID) (*eventRecorder, *message
 	}
 	w := &eventRecorder{eventFormatter: q.run.formatter(), match: func(e *trace.Event) bool { return isAbout(id, e) }}
 	track, tracked := q.run.trackMessage(id)
-	_, err := q.run.play(annotatedSink{func(e *trace.Event) {
+	_, err := q.run.Play(annotatedSink{func(e *trace.Event) {
 		track(e)
 		if !e.Kind.IsAnnotation() {
 			w.Emit(e)

@@ -39,7 +39,7 @@ func ExplainLosses(p *RecordedRun) (*Explanation, error) {
 		n := addLosses(lists, m)
 		expected, missing = expected+m.Delivered+n, missing+n
 	}})
-	r, err := p.play(tracker)
+	r, err := p.Play(tracker)
 	if err != nil {
 		return nil, err
 	}

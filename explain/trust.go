@@ -153,13 +153,8 @@ const maxDepth = 12
 
 // trustChain describes all changes of a level.
 func (t *trustExplainer) trustChain(node, peer sim.NodeID, turns []*trace.Event) CausalChain {
-	a := CausalChain{Title: fmt.Sprintf("changes of %s's trust in %s", t.name(node), t.name(peer)), Steps: []Step{}, Left: max(0, len(turns)-maxSteps)}
-	for i, e := range turns {
-		if a.Left == 0 || i < maxSteps/2 || i >= len(turns)-maxSteps/2 {
-			a.Steps = append(a.Steps, t.explainChange(e, 0))
-		}
-	}
-	return a
+	title := fmt.Sprintf("changes of %s's trust in %s", t.name(node), t.name(peer))
+	return abridgedChain(title, turns, func(e *trace.Event) Step { return t.explainChange(e, 0) })
 }
 
 // explainChange describes one change of a level, and its grounds.
@@ -257,7 +252,7 @@ func (t *trustExplainer) grounds(e *trace.Event, message string, depth int) (gro
 	}
 	for _, of := range evidence {
 		step := t.step(of)
-		if of.Kind == trace.EnvelopeDelivered || of.Kind == trace.SessionDeliver {
+		if isDelivery(of) {
 			step = Step{T: of.T, Seq: of.Seq, Text: t.describeDelivery(of)}
 			if i := slices.Index(voices, senderOf(of)); i >= 0 && strings.HasPrefix(of.Type, message) {
 				voices = slices.Delete(voices, i, i+1)

@@ -106,7 +106,7 @@ func (p *RecordedRun) waiting(at clock.Time, match func(request) bool) ([]string
 		return nil, nil
 	}
 	b := backlog{}
-	_, err := p.play(eventSink(func(e *trace.Event) {
+	_, err := p.Play(eventSink(func(e *trace.Event) {
 		if e.T <= at {
 			b.observe(e)
 		}

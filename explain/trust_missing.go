@@ -73,11 +73,7 @@ func (t *trustExplainer) describeVerified(e *trust.Evidence) string {
 	if len(e.Voters) == 0 {
 		return how + ", without votes"
 	}
-	var voters []string
-	for _, id := range e.Voters {
-		voters = append(voters, t.name(id))
-	}
-	return how + ", confirmed by " + human.PlainPlural(len(voters), "voter", "voters") + inParentheses(voters)
+	return fmt.Sprintf("%s, confirmed by %s (%s)", how, human.PlainPlural(len(e.Voters), "voter", "voters"), t.list(e.Voters, ", "))
 }
 
 // missingEvidence collects what is missing for trust.

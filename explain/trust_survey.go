@@ -55,7 +55,7 @@ type protocolMessage struct {
 // trustCounters are the metrics that count changes of trust rather than pairs.
 var trustCounters = []string{"trust.transitions", "trust.false_accusations", "trust.oscillations", "trust.convinced"}
 
-// worldAt is watch, and also returns the world.
+// worldAt repeats the run up to a time. attach gets its metrics before the first event.
 func (q *failureExplainer) worldAt(at clock.Time, attach func(*observe.Metrics), look eventSink) (*world.World, error) {
 	o := q.run.options
 	o.Sinks, o.NoDigest, o.OutcomeOnly = q.run.excerpt.join(annotatedSink{look}), true, true
@@ -198,7 +198,7 @@ func (s *trustSurvey) lastEvent(match func(*trace.Event) bool) *trace.Event {
 func (s *trustSurvey) addOutage(node sim.NodeID) bool {
 	state := s.world.State(node)
 	e := s.lastEvent(func(e *trace.Event) bool {
-		return e.Node == node && (e.Kind == trace.NodeDown && !state.Up || e.Kind == trace.NodeUp && e.Lose >= trace.LoseState)
+		return e.Node == node && (e.Kind == trace.NodeDown && !state.Up || losesState(e))
 	})
 	switch {
 	case state.Paused:
