@@ -70,7 +70,8 @@ func oneOf(paths ...string) func(string) bool {
 // IsAnswered reports whether a scenario's expectations answer a kind of warning.
 func IsAnswered(s *schema.Scenario, kind string) bool {
 	a := answers[kind]
-	return intendsAny(s, a.intended) || a.checked != nil && readsMetric(s, a.checked)
+	isAskedFor := func(use exprsyntax.Use) bool { return a.checked(metricdef.PathOf(use.Name)) }
+	return intendsAny(s, a.intended) || a.checked != nil && readsAny(s, isAskedFor)
 }
 
 // IntendedBy returns the metrics on which an expectation marks the cause of a warning as intended.
@@ -89,13 +90,9 @@ func intendsAny(s *schema.Scenario, metrics []string) bool {
 	return slices.ContainsFunc(metrics, func(metric string) bool { return isIntended(s, metric) })
 }
 
-func readsMetric(s *schema.Scenario, matches func(path string) bool) bool {
-	for _, x := range s.Expects {
-		for _, use := range exprsyntax.UsesIn(*effective.Expression(&x)) {
-			if matches(metricdef.PathOf(use.Name)) {
-				return true
-			}
-		}
-	}
-	return false
+// readsAny reports whether the expression of an expectation reads a name that matches. Guards don't count.
+func readsAny(s *schema.Scenario, matches func(exprsyntax.Use) bool) bool {
+	return slices.ContainsFunc(s.Expects, func(x schema.Expect) bool {
+		return slices.ContainsFunc(exprsyntax.UsesIn(*effective.Expression(&x)), matches)
+	})
 }

@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"meshsim/scenarios/assemble"
-	"meshsim/scenarios/effective"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
 	"meshsim/sim"
@@ -70,7 +69,5 @@ func isChecked(s *schema.Scenario, t *schema.Traffic) bool {
 		group, _, _ := strings.Cut(path, ".")
 		return slices.Contains([]string{"traffic", "drops", "sessions", "memory"}, group)
 	}
-	return slices.ContainsFunc(s.Expects, func(x schema.Expect) bool {
-		return slices.ContainsFunc(exprsyntax.UsesIn(*effective.Expression(&x)), dependsOnEntry)
-	})
+	return readsAny(s, dependsOnEntry)
 }

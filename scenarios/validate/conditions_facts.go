@@ -112,8 +112,7 @@ func (k *givenKey) hasOwnSenders() bool {
 
 func (k *givenKey) mayBroadcast() bool {
 	s := k.s
-	isBroadcast := func(t schema.Traffic) bool { return t.File != "" || t.Target().How == schema.ToAll }
-	broadcasts := slices.ContainsFunc(s.Traffic, isBroadcast) || s.Registry.Announce > 0
+	broadcasts := trafficMayBroadcast(s) || s.Registry.Announce > 0
 	othersMay := hasAction[schema.Submit](s) || hasAdversary[schema.Flood](s) || k.hasOwnSenders()
 	return broadcasts || othersMay
 }

@@ -176,8 +176,11 @@ func expectEnv(s *schema.Scenario, m *topology.Mesh) expect.Env {
 
 // schedulesOnlyUnicasts is false if the scenario has a broadcast, or an action or file that may hold one.
 func schedulesOnlyUnicasts(s *schema.Scenario) bool {
-	mayBroadcast := func(t schema.Traffic) bool { return t.File != "" || t.Target().How == schema.ToAll }
-	return len(s.Actions) == 0 && !slices.ContainsFunc(s.Traffic, mayBroadcast)
+	return len(s.Actions) == 0 && !trafficMayBroadcast(s)
+}
+
+func trafficMayBroadcast(s *schema.Scenario) bool {
+	return slices.ContainsFunc(s.Traffic, func(t schema.Traffic) bool { return t.File != "" || t.Target().How == schema.ToAll })
 }
 
 // messageTypes returns the types of the envelopes that built-in nodes can send.
@@ -186,6 +189,11 @@ func messageTypes(s *schema.Scenario) []string {
 	for _, t := range mesh.MessageTypes() {
 		types = append(types, t.Name)
 	}
+	return append(types, applicationTypes(s)...)
+}
+
+// applicationTypes returns the types of the messages that traffic and actions send, and of their replies.
+func applicationTypes(s *schema.Scenario) (types []string) {
 	for _, t := range s.Traffic {
 		switch k := t.Kind.(type) {
 		case schema.Messages:

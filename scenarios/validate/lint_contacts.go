@@ -34,7 +34,6 @@ const contactWork = 1 << 24
 type contactSurvey struct {
 	v         *Survey
 	slack     schema.Duration
-	into      [][]int // incoming links by node
 	connected map[demandTo][]bool
 	spans     int // number of spans examined, if they were combined
 	of        int // number of spans between changes, if they were combined
@@ -51,13 +50,14 @@ func (v *Survey) surveyContacts() *contactSurvey {
 	if len(v.Mesh.Contacts) == 0 || len(v.Scenario.Traffic) == 0 {
 		return nil
 	}
-	m := &contactSurvey{v: v, into: make([][]int, len(v.Mesh.Nodes)), connected: map[demandTo][]bool{}}
+	m := &contactSurvey{v: v, connected: map[demandTo][]bool{}}
 	if v.Scenario.Routing.Stores() {
 		m.examineInTime()
 		return m
 	}
+	v.linksInto = make([][]int, len(v.Mesh.Nodes))
 	for i, l := range v.Mesh.Links {
-		m.into[l.To] = append(m.into[l.To], i)
+		v.linksInto[l.To] = append(v.linksInto[l.To], i)
 		m.slack = max(m.slack, l.Latency.Most())
 	}
 	if m.slack *= schema.Duration(effective.MaxHops(v.Scenario)); v.hasBandwidth() || v.Mesh.Radio != nil || m.slack > v.Scenario.Duration {
@@ -205,34 +205,11 @@ func (m *contactSurvey) examineSpan(start, end clock.Time, asked [][]int, up []i
 				continue
 			}
 			if !looked {
-				m.countHops(to, up)
+				v.breadthFirst(to, up, strategy.Of(v.strategy).OneHop)
 				looked = true
 			}
 			for j, s := range d.From {
 				met[j] = met[j] || v.floodHops[s] >= 0
-			}
-		}
-	}
-}
-
-// countHops sets floodHops to the number of links to a destination, using only links that
-// are up.
-func (m *contactSurvey) countHops(to sim.NodeID, up []int) {
-	v := m.v
-	for s := range v.floodHops {
-		v.floodHops[s] = noPath
-	}
-	v.floodHops[to] = 0
-	v.queue = append(v.queue[:0], to)
-	for i := 0; i < len(v.queue); i++ {
-		at := v.queue[i]
-		if at != to && strategy.Of(v.strategy).OneHop {
-			return
-		}
-		for _, l := range m.into[at] {
-			if s := v.Mesh.Links[l].From; up[l] > 0 && v.floodHops[s] == noPath {
-				v.floodHops[s] = v.floodHops[at] + 1
-				v.queue = append(v.queue, s)
 			}
 		}
 	}

@@ -41,21 +41,9 @@ func missingForLies(s *schema.Scenario) string {
 
 // mayStateFacts reports whether traffic, an action, a Sybil attack or custom code can bring up a fact.
 func mayStateFacts(s *schema.Scenario) bool {
-	if assemble.HasPrograms(s) || assemble.Describe(s).ChangesProtocols() {
-		return true
-	}
-	for _, a := range s.Actions {
-		switch a.Kind.(type) {
-		case schema.Claim, schema.Submit:
-			return true
-		}
-	}
-	for _, a := range s.Adversaries {
-		if _, is := a.Behaviour.(schema.SybilAttack); is {
-			return true
-		}
-	}
-	return schema.HasTraffic[schema.Facts](s) || schema.HasTraffic[schema.Claims](s)
+	hasCustomCode := assemble.HasPrograms(s) || assemble.Describe(s).ChangesProtocols()
+	acts := hasAction[schema.Claim](s) || hasAction[schema.Submit](s) || hasAdversary[schema.SybilAttack](s)
+	return hasCustomCode || acts || schema.HasTraffic[schema.Facts](s) || schema.HasTraffic[schema.Claims](s)
 }
 
 // WhyIdle explains why an [[adversary]] entry can't act in a scenario, and how to change that. It returns "" if it knows no reason.

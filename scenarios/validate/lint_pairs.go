@@ -32,8 +32,8 @@ type Survey struct {
 	general    []int   // demands for all nodes, or broadcasts
 	special    [][]int // other demands, by destination
 	sample     []sim.NodeID
-	out        []int // links out of node i are mesh.Links[out[i]] … [out[i+1]−1]
 	into       [][]sim.NodeID
+	linksInto  [][]int           // the indexes of the links behind into; nil unless contacts need them
 	costsInto  [][]time.Duration // see twoWayCosts; nil until needed
 	components []int             // see weakComponents; nil until needed
 
@@ -81,7 +81,7 @@ func NewSurvey(b *assemble.Builder) *Survey {
 		Builder: b, strategy: effective.Strategy(b.Scenario).Name, demands: demands(b), special: make([][]int, n),
 		Tallies: make([]tally, len(b.Scenario.Traffic)+1),
 		hops:    make([]int32, n), floodHops: make([]int32, n), next: make([]sim.NodeID, n),
-		out: make([]int, n+1), into: make([][]sim.NodeID, n),
+		into: make([][]sim.NodeID, n),
 	}
 	if b.Scenario.Routing.Learns() {
 		v.strategy = "shortest_path" // the routes that these protocols converge to
@@ -99,11 +99,7 @@ func NewSurvey(b *assemble.Builder) *Survey {
 		}
 	}
 	for _, l := range b.Mesh.Links {
-		v.out[l.From+1]++
 		v.into[l.To] = append(v.into[l.To], l.From)
-	}
-	for i := range n {
-		v.out[i+1] += v.out[i]
 	}
 	if !v.buildNetworks() {
 		return nil
@@ -173,15 +169,12 @@ func (v *Survey) Run() {
 
 // findPaths finds the paths to a destination.
 func (v *Survey) findPaths(to sim.NodeID) {
-	v.breadthFirst(to)
-	for s := range v.next {
-		v.next[s] = sim.NoNode
+	v.breadthFirst(to, nil, false)
+	for s := range v.hops {
+		v.hops[s], v.next[s] = noPath, sim.NoNode
 	}
 	switch v.strategy {
 	case "direct":
-		for s := range v.hops {
-			v.hops[s] = noPath
-		}
 		for _, s := range v.into[to] {
 			v.hops[s], v.next[s] = 1, to
 		}
@@ -189,7 +182,6 @@ func (v *Survey) findPaths(to sim.NodeID) {
 		v.followTable(to)
 	case "shortest_path":
 		for s := range v.hops {
-			v.hops[s] = noPath
 			if _, hops, ok := v.used.Distance(sim.NodeID(s), to); ok {
 				v.hops[s] = int32(hops)
 				v.next[s], _ = v.used.NextHop(sim.NodeID(s), to)
@@ -204,28 +196,30 @@ func (v *Survey) findPaths(to sim.NodeID) {
 	v.hops[to] = 0
 }
 
-// breadthFirst sets floodHops to the number of links to a destination.
-func (v *Survey) breadthFirst(to sim.NodeID) {
+// breadthFirst sets floodHops to the number of links to a destination. Unless up is nil, it uses only
+// the links whose entry there is positive. With isOneHop, only neighbours have a path.
+func (v *Survey) breadthFirst(to sim.NodeID, up []int, isOneHop bool) {
 	for s := range v.floodHops {
 		v.floodHops[s] = noPath
 	}
 	v.floodHops[to] = 0
 	v.queue = append(v.queue[:0], to)
 	for i := 0; i < len(v.queue); i++ {
-		for _, s := range v.into[v.queue[i]] {
-			if v.floodHops[s] == noPath {
-				v.floodHops[s] = v.floodHops[v.queue[i]] + 1
+		at := v.queue[i]
+		if isOneHop && at != to {
+			return
+		}
+		for k, s := range v.into[at] {
+			if v.floodHops[s] == noPath && (up == nil || up[v.linksInto[at][k]] > 0) {
+				v.floodHops[s] = v.floodHops[at] + 1
 				v.queue = append(v.queue, s)
 			}
 		}
 	}
 }
 
-// followTable follows the static table from every node to a destination.
+// followTable follows the static table from every node to a destination. All hops must be noPath before.
 func (v *Survey) followTable(to sim.NodeID) {
-	for s := range v.hops {
-		v.hops[s] = noPath
-	}
 	for _, r := range v.static[to] {
 		v.hops[r.Node], v.next[r.Node] = unvisited, r.Next
 	}
@@ -396,7 +390,11 @@ func (v *Survey) oneWayHint(pair [2]sim.NodeID) string {
 
 // weakComponents gives two nodes the same number if links connect them, whatever their direction.
 func (v *Survey) weakComponents() []int {
-	components := make([]int, len(v.Mesh.Nodes))
+	neighbours := make([][]sim.NodeID, len(v.Mesh.Nodes))
+	for _, l := range v.Mesh.Links {
+		neighbours[l.From] = append(neighbours[l.From], l.To)
+	}
+	components := make([]int, len(neighbours))
 	for first := range components {
 		for queue := []sim.NodeID{sim.NodeID(first)}; len(queue) > 0; queue = queue[1:] {
 			node := queue[0]
@@ -405,9 +403,7 @@ func (v *Survey) weakComponents() []int {
 			}
 			components[node] = first + 1
 			queue = append(queue, v.into[node]...)
-			for i := v.out[node]; i < v.out[node+1]; i++ {
-				queue = append(queue, v.Mesh.Links[i].To)
-			}
+			queue = append(queue, neighbours[node]...)
 		}
 	}
 	return components

@@ -39,9 +39,8 @@ func lintBetaFacts(s *schema.Scenario, r *schema.Report) {
 		r.Lint("out_of_reach", "trust.threshold", beta.Threshold, "is out of reach, even for a peer that states every fact correctly (the scenario has %d); "+
 			"lower it or trust.forgetting, or add facts", facts)
 	}
-	hasLiar := slices.ContainsFunc(s.Adversaries, func(a schema.Adversary) bool { _, lies := a.Behaviour.(schema.Lie); return lies })
 	switch {
-	case !hasLiar || s.Trust.Strikes > 0:
+	case !hasAdversary[schema.Lie](s) || s.Trust.Strikes > 0:
 	case facts <= beta.Tolerance:
 		r.Lint("too_few_facts", "trust.model", s.Trust.Model, "can't block a liar for its statements, because that takes lies about more than "+
 			"trust.tolerance (%d) facts, and the scenario has %d; add facts, or set trust.strikes", beta.Tolerance, facts)

@@ -14,10 +14,8 @@ import (
 // Subjects returns what a scenario with its defaults has, for expectations that nothing
 // of it went wrong.
 func Subjects(s *schema.Scenario) []expect.Subject {
-	claims := schema.HasTraffic[schema.Claims](s) ||
-		slices.ContainsFunc(s.Actions, func(a schema.Action) bool { _, is := a.Kind.(schema.Claim); return is })
-	mistaken := slices.ContainsFunc(s.Knowledge.Facts, hasMistakes) ||
-		slices.ContainsFunc(s.Adversaries, func(a schema.Adversary) bool { _, is := a.Behaviour.(schema.Lie); return is })
+	claims := schema.HasTraffic[schema.Claims](s) || hasAction[schema.Claim](s)
+	mistaken := slices.ContainsFunc(s.Knowledge.Facts, hasMistakes) || hasAdversary[schema.Lie](s)
 	_, field := s.Topology.Kind.(schema.FieldTopology)
 	var all []expect.Subject
 	for _, row := range []struct {
@@ -26,7 +24,7 @@ func Subjects(s *schema.Scenario) []expect.Subject {
 	}{
 		{expect.Messages, slices.ContainsFunc(s.Traffic, func(t schema.Traffic) bool { return t.Counts() })},
 		{expect.Requests, schema.HasTraffic[schema.Requests](s)},
-		{expect.Handshakes, s.Handshake.Auto != "none" || schema.HasTraffic[schema.Handshakes](s)},
+		{expect.Handshakes, assemble.Handshaking(s)},
 		{expect.Liars, slices.ContainsFunc(s.Adversaries, func(a schema.Adversary) bool { return a.Behaviour != nil && assemble.ExposedBy(a.Behaviour) != "" })},
 		{expect.Attackers, len(s.Adversaries) > 0},
 		{expect.Claims, claims},
@@ -49,21 +47,7 @@ func Subjects(s *schema.Scenario) []expect.Subject {
 
 // AsksForConsent reports whether an action or a traffic entry sends requests to a human.
 func AsksForConsent(s *schema.Scenario) bool {
-	var types []string
-	for _, a := range s.Actions {
-		if submit, ok := a.Kind.(schema.Submit); ok {
-			types = append(types, submit.Type)
-		}
-	}
-	for _, t := range s.Traffic {
-		switch kind := t.Kind.(type) {
-		case schema.Messages:
-			types = append(types, kind.Type)
-		case schema.Requests:
-			types = append(types, kind.Type)
-		}
-	}
-	return slices.ContainsFunc(types, func(typ string) bool { return mesh.RequestTo(typ) == msgtype.HCP })
+	return slices.ContainsFunc(applicationTypes(s), func(typ string) bool { return mesh.RequestTo(typ) == msgtype.HCP })
 }
 
 // mayHaveEvidence reports whether anything could make a built-in node accuse or block a peer.
