@@ -96,6 +96,11 @@ func (a *Assumptions) renamed(header string) string {
 	return a.names[spelled(header)]
 }
 
+// namesValue reports whether a header is that of a link's quantity, such as its latency.
+func (a *Assumptions) namesValue(header string) bool {
+	return quantities[meaningOf(ofLink, a.renamed(header)).key].unit != nil
+}
+
 // unitFor returns the unit that the user gives a measure under one of its names, or 0.
 func (a *Assumptions) unitFor(q quantity, names ...string) int64 {
 	if names[len(names)-1] == "y" {
@@ -244,7 +249,7 @@ func (b *builder) countBare(n *bareNumbers, a attribute) {
 	if n.count == 1 {
 		b.firstNumbers++
 		n.position = b.firstNumbers
-		n.first = b.keyed(diagnostic.Diagnostic{Mistake: "no_unit", Line: a.line, Key: a.name, RawValue: a.value})
+		n.first = b.keyed(a.remark("no_unit", ""))
 	}
 }
 

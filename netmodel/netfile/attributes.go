@@ -84,11 +84,9 @@ func rankOf(of owner, name string) int {
 	if of == ofLink {
 		words = linkWords
 	}
-	spelled := strings.Join(spell(name), "")
-	for _, w := range words {
-		if w.key == dictionary[of][spelled] {
-			return slices.Index(strings.Fields(w.names), spelled)
-		}
+	name = spelled(name)
+	if k := dictionary[of][name]; k != unknown {
+		return slices.Index(strings.Fields(words[k]), name)
 	}
 	return len(words)
 }
@@ -100,7 +98,7 @@ func (b *builder) label(a attribute, text string) string {
 	}
 	label, problem := b.rules.Label(text)
 	if problem != "" {
-		b.note(diagnostic.Diagnostic{Mistake: "bad_label", Line: a.line, Key: a.name, RawValue: a.value, Message: problem})
+		b.note(a.remark("bad_label", problem))
 	}
 	return strings.Clone(label)
 }
@@ -150,12 +148,19 @@ func (b *builder) leaveOutOfRange(a attribute, why string) { b.note(a.unreadable
 
 // noteAbsent notes a text that stands for no value, such as n/a.
 func (b *builder) noteAbsent(mistake string, a attribute, why string) {
-	b.note(diagnostic.Diagnostic{Mistake: mistake, Line: a.line, Key: a.name, RawValue: a.value, Message: why + "; ignored"})
+	b.note(a.remark(mistake, why+"; ignored"))
+}
+
+// remark returns a note on the value of an attribute.
+func (a attribute) remark(mistake, message string) diagnostic.Diagnostic {
+	return diagnostic.Diagnostic{Mistake: mistake, Line: a.line, Key: a.name, RawValue: a.value, Message: message}
 }
 
 // unreadable returns the note on a stated value that is dropped.
 func (a attribute) unreadable(mistake, why string) diagnostic.Diagnostic {
-	return diagnostic.Diagnostic{Mistake: mistake, Line: a.line, Key: a.name, RawValue: a.value, Message: why + "; ignored", Refusal: why}
+	p := a.remark(mistake, why+"; ignored")
+	p.Refusal = why
+	return p
 }
 
 // degrees reads a place on earth.

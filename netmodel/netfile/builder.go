@@ -175,12 +175,12 @@ func (b *builder) meet(a attribute) int {
 		return len(b.names) - 1
 	}
 	old := &b.names[i]
-	if other := cmp.Or(old.text, id); text == other || slices.Equal(strings.Fields(text), strings.Fields(other)) { // blanks are of many kinds
+	if other := old.spelling(); text == other || slices.Equal(strings.Fields(text), strings.Fields(other)) { // blanks are of many kinds
 		return i
 	}
 	if !old.told {
 		old.told = true
-		b.problem(a.line, a.name, a.value, "%s", collision(id, text, cmp.Or(old.text, id), old.line))
+		b.problem(a.line, a.name, a.value, "%s", collision(id, text, old.spelling(), old.line))
 	}
 	return -1
 }
@@ -270,7 +270,7 @@ func (b *builder) byPosition() {
 			if positions[end] > 0 {
 				continue
 			}
-			position, ok := natural(cmp.Or(n.text, n.id))
+			position, ok := natural(n.spelling())
 			if !ok || position >= nodes {
 				return
 			}

@@ -69,10 +69,7 @@ func (t *Table) CellsOf(column int, assume *Assumptions) Cells {
 func (t *Table) bareRange(place int, c Cells) (least, largest int64) {
 	least = math.MaxInt64
 	for row := range t.Rows() {
-		if place >= len(row.Cells) {
-			continue
-		}
-		text := c.decimal.plain(width.Narrow.String(row.Cells[place]))
+		text := c.decimal.plain(width.Narrow.String(cellAt(row, place)))
 		n, bare, problem := c.quantity.scaled(text, c.unit)
 		if bare && problem == "" && n > 0 && (c.key != loss || n <= 100*c.unit) { // a greater loss is none in any reading
 			least, largest = min(least, n), max(largest, n)

@@ -30,8 +30,8 @@ func (b *builder) labelled(a attribute, text string, there, back *values) {
 	}
 	switch {
 	case isNumber(strings.TrimSpace(text)):
-		b.note(diagnostic.Diagnostic{Mistake: "no_unit", Line: a.line, Key: a.name, RawValue: a.value,
-			Message: "is a numeric link label without a unit; ignored (--assume label=etx or label=latency_ms reads it)"})
+		b.note(a.remark("no_unit",
+			"is a numeric link label without a unit; ignored (--assume label=etx or label=latency_ms reads it)"))
 	case measureInText.MatchString(text), IsTimeout(text):
 		b.leaveOut(a, "may describe the link, but is not one value; use the attributes latency, loss, bandwidth and status "+
 			"(--assume label=comment ignores all labels)")

@@ -184,9 +184,9 @@ func (b *builder) linkRows(t *Table) {
 
 // emptyEnd is the column of an end that a row lacks, or "".
 func (t *Table) emptyEnd(row Row) string {
-	for i, p := range t.Places[:2] {
-		if p < 0 || p >= len(row.Cells) || row.Cells[p] == "" {
-			return t.Columns[i].Name
+	for end := range 2 {
+		if t.cell(row, end) == "" {
+			return t.Columns[end].Name
 		}
 	}
 	return ""
@@ -282,9 +282,7 @@ func endColumns(pair [2]string) []Column {
 // namesValues reports whether the first row has the name of a value, and so is a header.
 func (t *Table) namesValues(assume *Assumptions) bool {
 	for row := range t.all() {
-		return slices.ContainsFunc(row.Cells, func(cell string) bool {
-			return quantities[meaningOf(ofLink, assume.renamed(cell)).key].unit != nil
-		})
+		return slices.ContainsFunc(row.Cells, assume.namesValue)
 	}
 	return false
 }

@@ -51,7 +51,7 @@ func (l *dotLexer) next() dotToken {
 	return t
 }
 
-// bad is a problem after which nothing more is read.
+// bad is a problem after which nothing more is read. Only the first is reported, so callers need not check for dotBad.
 func (l *dotLexer) bad(line int, what string) dotToken {
 	l.b.stop(line, "syntax: %s", what)
 	return dotToken{kind: dotBad, line: line}

@@ -48,16 +48,14 @@ func parseGML(b *builder, text string) {
 	b.network.Edges = "edge"
 	for !b.full {
 		key := r.next()
-		switch key.kind {
-		case gmlEnd:
-			if !found && !b.full {
+		if key.kind == gmlEnd {
+			if !found {
 				b.problem(1, "", nil, "has no graph; allowed: graph [ node [ id 0 ] … ]")
 			}
 			return
-		default:
-			if !r.isKey(key) {
-				return
-			}
+		}
+		if !r.isKey(key) {
+			return
 		}
 		value := r.next()
 		switch isGraph := strings.EqualFold(string(key.value.(Bare)), "graph"); {
@@ -199,7 +197,7 @@ func (r *gmlReader) isKey(t gmlToken) bool {
 		return true
 	case t.kind == gmlEnd:
 		r.syntax(t.line, "unexpected end of file; missing ]")
-	case t.kind != gmlBad:
+	default: // After gmlBad, this reports nothing.
 		r.syntax(t.line, "expected a key")
 	}
 	return false

@@ -43,11 +43,7 @@ func (b *builder) plausibleLinks(t *Table, advice string) bool {
 	}
 	doubt := layout.Doubt(func(yield func(a, b string) bool) {
 		for row := range t.Rows() {
-			var ends [2]string
-			if t.emptyEnd(row) == "" {
-				ends = [2]string{row.Cells[t.Places[0]], row.Cells[t.Places[1]]}
-			}
-			if !yield(ends[0], ends[1]) {
+			if !yield(t.cell(row, 0), t.cell(row, 1)) {
 				return
 			}
 		}

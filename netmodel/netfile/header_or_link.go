@@ -74,8 +74,7 @@ func unitText(value string) string { return strings.TrimLeft(value, "0123456789.
 
 // checkHeader reports whether a header that names both ends is a link, or else may be one.
 func (t *Table) checkHeader(assume *Assumptions) (isLink, mayBeLink bool) {
-	namesValue := func(cell string) bool { return quantities[meaningOf(ofLink, assume.renamed(cell)).key].unit != nil }
-	if len(assume.Columns) > 0 || slices.ContainsFunc(t.Header, namesValue) || slices.ContainsFunc(t.Header, assume.namesStatus) {
+	if len(assume.Columns) > 0 || slices.ContainsFunc(t.Header, assume.namesValue) || slices.ContainsFunc(t.Header, assume.namesStatus) {
 		return false, false
 	}
 	a, b := t.Header[t.Places[0]], t.Header[t.Places[1]]
@@ -155,9 +154,7 @@ func (t *Table) hasHeaderAbove(rules *Rules) bool {
 // It may instead be the second row of a header, if it names values or its ends don't look like nodes.
 func (t *Table) isLinkBelowHeader(rules *Rules) bool {
 	const firstRow = 2 // below a header on line 1
-	namesValue := func(cell string) bool {
-		return quantities[meaningOf(ofLink, rules.Assume.renamed(cell)).key].unit != nil || rules.Assume.namesStatus(cell)
-	}
+	namesValue := func(cell string) bool { return rules.Assume.namesValue(cell) || rules.Assume.namesStatus(cell) }
 	if t.from <= firstRow || slices.ContainsFunc(t.Header, namesValue) || !t.hasHeaderAbove(rules) {
 		return false
 	}

@@ -28,29 +28,28 @@ type jsonValue struct {
 
 // jsonShape describes one way in which programs lay out a network in JSON.
 type jsonShape struct {
-	name  string
-	is    func(top jsonValue) bool
-	read  func(r *jsonReader, top jsonValue)
-	lists string // for messages
+	is   func(top jsonValue) bool
+	read func(r *jsonReader, top jsonValue)
 }
 
+// jsonShapes are tried in this order, in which TestReference describes them too.
 var jsonShapes []jsonShape
 
 func init() { // the readers refer to the table
 	jsonShapes = []jsonShape{
-		{"GeoJSON", hasFeatures, (*jsonReader).geoJSON, "points, and lines between them"},
-		{"networkx adjacency", isAdjacency, (*jsonReader).adjacency, "nodes and adjacency"},
-		{"batadv-vis", isBatadvVis, (*jsonReader).batadv, "vis, with primary and neighbors"},
-		{"OLSR jsoninfo", isOLSR, (*jsonReader).olsr, "topology, with lastHopIP and destinationIP"},
-		{"containerlab", isContainerlab, (*jsonReader).containerlab, "topology, with nodes and links between endpoints"},
-		{"Cytoscape", isCytoscape, (*jsonReader).cytoscape, "elements, with nodes and edges that have data"},
-		{"meshviewer of ffmap-backend", isFFMap, (*jsonReader).ffmap, "batadv, with nodes and links"},
-		{"mtr", isMTRReport, (*jsonReader).mtr, "report, with hubs"},
-		{"NetJSON collection", hasNetworkGraphs, (*jsonReader).collection, "a NetworkCollection, with a NetworkGraph"},
-		{"matrix", isJSONMatrix, (*jsonReader).matrix, "names, and a square array of latencies"},
-		{"Web4 graph", isWeb4, (*jsonReader).web4, "nodes, and edges with a relation"},
-		{"meshviewer, networkx node-link, NetJSON, meshnet-lab, d3, vis.js", isNodeLink, (*jsonReader).nodeLink, "nodes and links, or edges"},
-		{"pandas, as records", isLinkList, (*jsonReader).linkList, "a list of links"},
+		{hasFeatures, (*jsonReader).geoJSON},
+		{isAdjacency, (*jsonReader).adjacency},
+		{isBatadvVis, (*jsonReader).batadv},
+		{isOLSR, (*jsonReader).olsr},
+		{isContainerlab, (*jsonReader).containerlab},
+		{isCytoscape, (*jsonReader).cytoscape},
+		{isFFMap, (*jsonReader).ffmap},
+		{isMTRReport, (*jsonReader).mtr},
+		{hasNetworkGraphs, (*jsonReader).collection},
+		{isJSONMatrix, (*jsonReader).matrix},
+		{isWeb4, (*jsonReader).web4},
+		{isNodeLink, (*jsonReader).nodeLink},
+		{isLinkList, (*jsonReader).linkList},
 	}
 }
 

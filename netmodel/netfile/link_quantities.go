@@ -88,7 +88,7 @@ func (b *builder) latency(a attribute, m meaning) (v values, ok bool) {
 	case n == 0 && !b.rules.ZeroLatency:
 		return values{known: HasLatency, latency: leastLatency, wasZero: true}, true
 	case bare && m.unit == 0:
-		b.note(diagnostic.Diagnostic{Mistake: "no_unit", Line: a.line, Key: a.name, RawValue: a.value, Message: bareTime(m.key)})
+		b.note(a.remark("no_unit", bareTime(m.key)))
 	}
 	return values{known: HasLatency, latency: n}, true
 }

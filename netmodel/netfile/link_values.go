@@ -1,6 +1,7 @@
 package netfile
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -25,8 +26,7 @@ func (b *builder) weigh(attributes []attribute) (there, back values) {
 			wired = true
 			continue
 		case b.meansDead(a, m.key):
-			b.note(diagnostic.Diagnostic{Mistake: "dead", Line: a.line, Key: a.name, RawValue: a.value,
-				Message: "means that nothing arrives, so this entry adds no working link"})
+			b.note(a.remark("dead", "means that nothing arrives, so this entry adds no working link"))
 			there.dead = there.dead || m.side != fromTarget
 			back.dead = back.dead || m.side != fromSource
 			continue
@@ -167,7 +167,7 @@ func (b *builder) noteOutranked(a, chosen attribute, k key) {
 
 // noteTwice notes the second of two different values of an attribute.
 func (b *builder) noteTwice(mistake string, a attribute) {
-	p := diagnostic.Diagnostic{Mistake: mistake, Line: a.line, Key: a.name, RawValue: a.value, Message: "is given twice; using the first"}
+	p := a.remark(mistake, "is given twice; using the first")
 	for _, of := range []owner{ofNode, ofLink} {
 		if k := b.rules.Assume.of(of, a.name).key; k != unknown && k != descriptive {
 			p.Refusal = "is given twice, with different values; remove or rename one"
@@ -262,12 +262,7 @@ func (v *values) set(from values) {
 }
 
 func (k key) String() string {
-	for _, w := range slices.Concat(linkWords, nodeWords) {
-		if w.key == k {
-			return strings.Fields(w.names)[0]
-		}
-	}
-	return "value"
+	return strings.Fields(cmp.Or(linkWords[k], nodeWords[k], "value"))[0]
 }
 
 // isUnreadSpeed reports whether an attribute is a Link Speed, which only the Topology Zoo repeats as a number.

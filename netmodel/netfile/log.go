@@ -17,16 +17,15 @@ import (
 
 // logFormat is a row of the table of what tools print.
 type logFormat struct {
-	name string
 	is   *regexp.Regexp
 	read func(b *builder, text string)
 }
 
 var logs = []logFormat{
-	{"babeld's local configuration interface", regexp.MustCompile(`(?m)^add (neighbour|interface|route|xroute|self) `), parseBabel},
-	{"mtr --report", regexp.MustCompile(`(?m)^\s*\d+\.\|--|^HOST: .*Loss%`), parseMTR},
-	{"mtr --csv", mtrCSV, parseMTRTable},
-	{"ping on Linux, BSD and Windows", regexp.MustCompile(pingHead.String() + "|" + pingSender.String()), parsePing},
+	{regexp.MustCompile(`(?m)^add (neighbour|interface|route|xroute|self) `), parseBabel},
+	{regexp.MustCompile(`(?m)^\s*\d+\.\|--|^HOST: .*Loss%`), parseMTR},
+	{mtrCSV, parseMTRTable},
+	{regexp.MustCompile(pingHead.String() + "|" + pingSender.String()), parsePing},
 }
 
 var beginsTraceroute = regexp.MustCompile(`^(traceroute6? to|Tracing route to) `)

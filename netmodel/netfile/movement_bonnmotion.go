@@ -15,7 +15,7 @@ import (
 func isBonnMotion(text string) bool {
 	for line := range strings.Lines(text) {
 		if words := strings.Fields(line); len(words) > 0 && words[0][0] != '#' {
-			return !slices.ContainsFunc(words[:min(len(words), 2)], func(word string) bool { return !isNumber(word) })
+			return allNumbers(words[:min(len(words), 2)])
 		}
 	}
 	return false

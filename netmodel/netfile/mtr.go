@@ -66,11 +66,8 @@ func parseMTRTable(b *builder, text string) {
 // appendHop adds a hop with the numbers of its line.
 func (b *builder) appendHop(hops []hop, h hop, columns, cells []string) []hop {
 	number := func(column string) (float64, bool) {
-		at := slices.Index(columns, column)
-		if at < 0 || at >= len(cells) {
-			return 0, false
-		}
-		text := DecimalPoint(strings.TrimSuffix(cells[at], "%"))
+		cell := cellAt(Row{Cells: cells}, slices.Index(columns, column))
+		text := DecimalPoint(strings.TrimSuffix(cell, "%"))
 		n, err := strconv.ParseFloat(text, 64)
 		return n, err == nil && isNumber(text)
 	}
@@ -96,17 +93,14 @@ func isMTRReport(top jsonValue) bool { return top.get("report").get("hubs").is('
 func (r *jsonReader) mtr(top jsonValue) {
 	report := top.get("report")
 	number := func(v jsonValue) float64 {
-		text, _ := attribute{value: v.scalar()}.text()
-		n, _ := strconv.ParseFloat(text, 64)
+		n, _ := strconv.ParseFloat(v.cell(), 64)
 		return n
 	}
 	var hops []hop
 	for _, v := range report.get("hubs").items() {
-		host, _ := attribute{value: v.get("host").scalar()}.text()
-		hops = append(hops, hop{host, v.line(), number(v.get("Loss%")), number(v.get("Avg"))})
+		hops = append(hops, hop{v.get("host").cell(), v.line(), number(v.get("Loss%")), number(v.get("Avg"))})
 	}
-	source, _ := attribute{value: report.get("mtr").get("src").scalar()}.text()
-	r.b.path(firstWord(source, "here"), hops)
+	r.b.path(firstWord(report.get("mtr").get("src").cell(), "here"), hops)
 }
 
 // path links hops one after the other. What a router answers late or seldom says little

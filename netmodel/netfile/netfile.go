@@ -35,24 +35,22 @@ type format struct {
 	name       string
 	extensions string
 	read       func(b *builder, text string)
-	says       string // for the documentation
 }
 
 var formats []format
 
 func init() { // the readers refer to the table
 	formats = []format{
-		{GML, "GML", "gml", parseGML, "networkx, Gephi, igraph, yEd, Shadow, Internet Topology Zoo"},
-		{GraphML, "GraphML", "graphml", parseGraphML, "networkx, igraph, Gephi, Cytoscape, yEd, Shadow 1, Internet Topology Zoo"},
-		{DOT, "DOT", "dot gv", parseDOT, "Graphviz"},
-		{CSV, "CSV", "csv tsv edges edgelist", parseCSV, "a spreadsheet of links, an edge list, or a latency matrix"},
-		{JSON, "JSON", "json cyjs geojson", parseJSON, "any of the layouts below"},
-		{YAML, "YAML", "yaml yml", parseYAML, "the same layouts as JSON, such as containerlab's"},
-		{Rocketfuel, "Rocketfuel", "intra", parseRocketfuel, "the ISP maps `latencies.intra` and `weights.intra`"},
-		{SNDlib, "SNDlib", "sndlib", parseSNDlib, "the native format of SNDlib, usually saved as `.txt`"},
-		{Movements, "a movement file", "movements ns_movements tcl gpx one if wml glomo_mobility glomo_nodes", refuseMovement,
-			"BonnMotion, or any of the [files without links](#files-without-links)"},
-		{Log, "a log of ping, mtr or babeld", "txt log xml", parseLog, "the output of ping, mtr or babeld, or any format above, detected from the contents"},
+		{GML, "GML", "gml", parseGML},
+		{GraphML, "GraphML", "graphml", parseGraphML},
+		{DOT, "DOT", "dot gv", parseDOT},
+		{CSV, "CSV", "csv tsv edges edgelist", parseCSV},
+		{JSON, "JSON", "json cyjs geojson", parseJSON},
+		{YAML, "YAML", "yaml yml", parseYAML},
+		{Rocketfuel, "Rocketfuel", "intra", parseRocketfuel},
+		{SNDlib, "SNDlib", "sndlib", parseSNDlib},
+		{Movements, "a movement file", "movements ns_movements tcl gpx one if wml glomo_mobility glomo_nodes", refuseMovement},
+		{Log, "a log of ping, mtr or babeld", "txt log xml", parseLog},
 	}
 }
 

@@ -19,10 +19,10 @@ type half struct {
 }
 
 func (h half) opposite() half {
-	return half{reversed(h.ends), h.key, [2]string{h.ports[1], h.ports[0]}, h.medium}
+	return half{reversed(h.ends), h.key, reversed(h.ports), h.medium}
 }
 
-func reversed(ends [2]int32) [2]int32 { return [2]int32{ends[1], ends[0]} }
+func reversed[T any](ends [2]T) [2]T { return [2]T{ends[1], ends[0]} }
 
 // mayBeHalf reports whether a record works, and has a value, but none for its reverse direction, such as target_tq.
 func (r *jsonReader) mayBeHalf(attributes []attribute) bool {

@@ -122,9 +122,7 @@ func (r *sndlibReader) capacity(capacity string, modules []string, line int) []a
 // degrees, which shows only when all nodes are known.
 func (r *sndlibReader) declareNodes() {
 	drawn := slices.ContainsFunc(r.nodes, func(n [3]attribute) bool {
-		x, _ := layout.Number(n[1].value.(string))
-		y, _ := layout.Number(n[2].value.(string))
-		return math.Abs(x) > 180 || math.Abs(y) > 90
+		return !mayBeDegrees(n[1].value.(string), n[2].value.(string))
 	})
 	for _, n := range r.nodes {
 		if drawn {

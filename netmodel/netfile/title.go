@@ -30,7 +30,7 @@ func (b *builder) linkTableBelowTitle(text string) *Table {
 // hasLinksBefore reports whether a table has begun above a line, as when two exports were joined. Its header then
 // names a value, or one of its rows names two nodes.
 func (t *Table) hasLinksBefore(line int, assume *Assumptions) bool {
-	if slices.ContainsFunc(t.Header, func(name string) bool { return isNameOfValue(name, assume) }) {
+	if slices.ContainsFunc(t.Header, assume.namesValue) {
 		return true
 	}
 	for row := range t.Rows() {
@@ -45,21 +45,11 @@ func (t *Table) hasLinksBefore(line int, assume *Assumptions) bool {
 	return false
 }
 
-func isNameOfValue(name string, assume *Assumptions) bool {
-	return quantities[meaningOf(ofLink, assume.renamed(name)).key].unit != nil
-}
-
 // findTitle returns the lines of the first row and of the first header of values. They are equal if there is no
 // title, or no such header.
 func (t *Table) findTitle(assume *Assumptions) (titleLine, headerLine int) {
 	const furthest = 20
-	var rows []Row
-	for row := range t.all() {
-		rows = append(rows, Row{Line: row.Line, Cells: slices.Clone(row.Cells)})
-		if len(rows) == furthest {
-			break
-		}
-	}
+	rows := t.firstRows(furthest)
 	for i, row := range rows {
 		if headsValues(row, rows[i+1:], assume) {
 			return rows[0].Line, row.Line
@@ -85,7 +75,7 @@ func headsValues(row Row, below []Row, assume *Assumptions) bool {
 	}
 	for i, name := range row.Cells {
 		cell := cellAt(below[0], i)
-		if isNameOfValue(name, assume) && (valueCell.MatchString(cell) || IsTimeout(cell)) {
+		if assume.namesValue(name) && (valueCell.MatchString(cell) || IsTimeout(cell)) {
 			return true
 		}
 	}

@@ -93,10 +93,10 @@ func TestListedNamesOfLinks(t *testing.T) {
 		network, _ := parse(JSON, fmt.Appendf(nil, `[{%q:"q",%q:"p"}]`, pair[1], pair[0]), 9, 9)
 		assert.Equal(t, "p>q\nq>p", linksOf(network), pair)
 	}
-	for of, words := range map[owner][]word{ofNode: nodeWords, ofLink: linkWords} {
-		for _, w := range words {
-			for name := range strings.FieldsSeq(w.names) {
-				assert.Equal(t, w.key, meaningOf(of, strings.ToUpper(name)).key, name)
+	for of, words := range map[owner]vocabulary{ofNode: nodeWords, ofLink: linkWords} {
+		for k, names := range words {
+			for name := range strings.FieldsSeq(names) {
+				assert.Equal(t, k, meaningOf(of, strings.ToUpper(name)).key, name)
 			}
 		}
 	}

@@ -26,8 +26,7 @@ func ReadWeights(text, column string, assume *Assumptions, isNode func(string) b
 		if t.Repeats(row) {
 			continue
 		}
-		cells := slices.Concat(row.Cells, make([]string, len(t.Header))) // a row may end early
-		id, cell := cells[ids], cells[t.Places[0]]
+		id, cell := cellAt(row, ids), t.cell(row, 0)
 		weight, err := strconv.ParseFloat(t.Decimal.plain(cmp.Or(cell, "0")), 64)
 		_, repeated := weights[id]
 		p := diagnostic.Diagnostic{Line: row.Line, Message: cmp.Or(row.Error, t.Surplus(row))}

@@ -36,43 +36,42 @@ const (
 	descriptive // means nothing here, and is not worth a note
 )
 
-// word is one row of the table of attributes, which all formats share.
-type word struct {
-	key   key
-	names string // without marks and capitals; the first is the usual one
-	says  string // for the documentation
+// vocabulary has the names of the attributes for each meaning, which all formats share. They have no marks or capitals,
+// and the first is the usual one. TestReference describes the meanings.
+type vocabulary map[key]string
+
+var nodeWords = vocabulary{
+	label:     "label name hostname title",
+	latitude:  "latitude lat",
+	longitude: "longitude lon lng long",
+	planeX:    "x",
+	planeY:    "y",
+	planeDown: "ydown",
+	position:  "pos position",
+	uplink:    "uplink hostbandwidthup bandwidthup upload upstream",
+	downlink:  "downlink hostbandwidthdown bandwidthdown download downstream",
+	descriptive: `id nodeid key kind mac color colour fill fillcolor fontcolor fontname fontsize fixedsize group height image margin
+		mass penwidth peripheries shape shapes size style tooltip type types url width xlabel z w h suid sharedname
+		selected serviceload country internal hyperedge geocode ip asn timeset viz comment class rank layer index vx vy fx
+		fy description sides orientation`,
 }
 
-var nodeWords = []word{
-	{label, "label name hostname title", "name shown in drawings"},
-	{latitude, "latitude lat", "degrees"},
-	{longitude, "longitude lon lng long", "degrees"},
-	{planeX, "x", "position in a plane, in any unit; scaled to fit a square"},
-	{planeY, "y", "likewise"},
-	{planeDown, "ydown", "the same, with y increasing downwards"},
-	{position, "pos position", "x and y in one value"},
-	{uplink, "uplink hostbandwidthup bandwidthup upload upstream", "maximum sending rate, over all of the node's links"},
-	{downlink, "downlink hostbandwidthdown bandwidthdown download downstream", "maximum receiving rate"},
-	{descriptive, "id nodeid key kind mac color colour fill fillcolor fontcolor fontname fontsize fixedsize group height image margin mass penwidth peripheries shape shapes size style " +
-		"tooltip type types url width xlabel z w h suid sharedname selected serviceload country internal hyperedge geocode ip asn timeset viz comment class rank layer index vx vy fx fy description sides orientation", ""},
-}
-
-var linkWords = []word{
-	{latency, "latency delay owd onewaydelay onewaylatency meanlatency owlt", "one-way delay"},
-	{roundTrip, "rtt ping roundtrip roundtriptime rttavg avgrtt rttmean", "round-trip time; each direction gets half"},
-	{loss, "loss packetloss lossrate plr", "fraction of packets lost"},
-	{quality, "tq quality linkquality deliveryratio pdr prr", "fraction of packets delivered; a `tq` or `linkquality` may run to 255"},
-	{etx, "etx", "expected transmission count, above 0; each direction delivers 1/√ETX, and a value below 1 means no loss"},
-	{bandwidth, "bandwidth rate bw speed linkspeedraw capacity datarate bitrate throughput", "capacity of the link"},
-	{queue, "queue", "queue limit, as in [link]"},
-	{netem, "tc", "netem options: delay, loss and rate"},
-	{pathLoss, "pathloss lossdb attenuation", "path loss of a radio link, in dB"},
-	{rssi, "rssi rsl signal signalstrength signallevel rxlevel rxpower meanrssi avgrssi rssimean rssiavg",
-		"measured level at the target, in dBm; it gives the path loss"},
-	{direction, "direction type directed", "both, or forward for a one-way link"},
-	{descriptive, "id key label name color colour arrowhead arrowtail arrowsize dir constraint fontcolor fontname fontsize headlabel taillabel labelfloat len minlen penwidth style " +
-		"splines tooltip url width xlabel ports sourceport targetport sourceendpoint targetendpoint sourceaddr targetaddr sharedname sharedinteraction interaction suid selected timeset linklabel " +
-		"linknote linktype linkspeed linkspeedunits comment class index description", ""},
+var linkWords = vocabulary{
+	latency:   "latency delay owd onewaydelay onewaylatency meanlatency owlt",
+	roundTrip: "rtt ping roundtrip roundtriptime rttavg avgrtt rttmean",
+	loss:      "loss packetloss lossrate plr",
+	quality:   "tq quality linkquality deliveryratio pdr prr",
+	etx:       "etx",
+	bandwidth: "bandwidth rate bw speed linkspeedraw capacity datarate bitrate throughput",
+	queue:     "queue",
+	netem:     "tc",
+	pathLoss:  "pathloss lossdb attenuation",
+	rssi:      "rssi rsl signal signalstrength signallevel rxlevel rxpower meanrssi avgrssi rssimean rssiavg",
+	direction: "direction type directed",
+	descriptive: `id key label name color colour arrowhead arrowtail arrowsize dir constraint fontcolor fontname fontsize headlabel
+		taillabel labelfloat len minlen penwidth style splines tooltip url width xlabel ports sourceport targetport
+		sourceendpoint targetendpoint sourceaddr targetaddr sharedname sharedinteraction interaction suid selected timeset
+		linklabel linknote linktype linkspeed linkspeedunits comment class index description`,
 }
 
 // endWords are the pairs of words that name the ends of a link.
@@ -137,13 +136,11 @@ const (
 // dictionary finds a word by its names.
 var dictionary = [2]map[string]key{ofNode: index(nodeWords), ofLink: index(linkWords)}
 
-func index(words []word) map[string]key {
+func index(words vocabulary) map[string]key {
 	all := map[string]key{}
-	for _, w := range words {
-		for name := range strings.FieldsSeq(w.names) {
-			if _, known := all[name]; !known {
-				all[name] = w.key
-			}
+	for k, names := range words {
+		for name := range strings.FieldsSeq(names) {
+			all[name] = k
 		}
 	}
 	return all

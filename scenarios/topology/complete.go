@@ -126,7 +126,7 @@ func (c *completer) addSites(name string, network *netfile.Network, members *net
 		return
 	}
 	rules := locatedRules(c.s, c.Report, file, &a)
-	rules.Lenient, rules.Linked = c.quietBuilder().isStored(name), map[string]bool{}
+	rules.Lenient, rules.Linked = a.stored, map[string]bool{}
 	for _, n := range network.Nodes {
 		rules.Linked[n.ID] = true
 	}

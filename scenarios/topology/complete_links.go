@@ -35,7 +35,7 @@ func (c *completer) addLinks(network *netfile.Network) {
 		if entries == nil {
 			entries, c.changed = newLinkEntries(c.s, network), true
 		}
-		ids := [2]string{network.Nodes[l.From].ID, network.Nodes[l.To].ID}
+		ids := endIDs(network, l.From, l.To)
 		entry := entries.of(ids)
 		if l.Own != nil {
 			Fill(entry, l.Own.Settings)
@@ -112,7 +112,7 @@ func (e *linkEntries) of(ids [2]string) *schema.Links {
 		i, e.s.Links = len(e.s.Links), append(e.s.Links, schema.Links{})
 	} else if back := e.s.Links[i]; back.Between != nil {
 		back.From, back.To, back.Between = ids[1], ids[0], nil
-		e.index[[2]string{ids[1], ids[0]}], e.s.Links = len(e.s.Links), append(e.s.Links, back)
+		e.index[reversed(ids)], e.s.Links = len(e.s.Links), append(e.s.Links, back)
 	}
 	entry := &e.s.Links[i]
 	entry.From, entry.To, entry.Between = ids[0], ids[1], nil

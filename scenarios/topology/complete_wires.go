@@ -19,8 +19,8 @@ func (c *completer) addWires(network *netfile.Network) {
 	entries := newLinkEntries(c.s, network)
 	firstOnAir := 0 // a line
 	for _, l := range network.Links {
-		ids := [2]string{network.Nodes[l.From].ID, network.Nodes[l.To].ID}
-		there, back := entries.find(ids), entries.find([2]string{ids[1], ids[0]})
+		ids := endIDs(network, l.From, l.To)
+		there, back := entries.find(ids), entries.find(reversed(ids))
 		userChoseRadio := there.PathLoss != nil || back.PathLoss != nil
 		switch {
 		case !l.Wired, there.Wired, userChoseRadio:
@@ -52,7 +52,7 @@ func (g *Builder) KeepWires(k schema.LinkFile) {
 	entries := newLinkEntries(g.Scenario, network)
 	for _, l := range network.Links {
 		if l.Wired {
-			entries.of([2]string{network.Nodes[l.From].ID, network.Nodes[l.To].ID}).Wired = true
+			entries.of(endIDs(network, l.From, l.To)).Wired = true
 		}
 	}
 }

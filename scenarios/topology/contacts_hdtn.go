@@ -34,7 +34,7 @@ func (p *planner) readHDTN(text string) {
 	in := json.NewDecoder(strings.NewReader(text))
 	lineOf := func() int { return 1 + strings.Count(text[:in.InputOffset()], "\n") }
 	refuse := func(err error) {
-		if bad := (*json.SyntaxError)(nil); errors.As(err, &bad) || err != nil {
+		if err != nil {
 			p.Report.Put(schema.SyntaxProblem(p.file, lineOf(), err.Error()))
 			return
 		}

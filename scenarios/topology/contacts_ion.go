@@ -191,7 +191,7 @@ func (r *ion) rangeLine(row *csvRow) {
 	r.stated[one.ionRangeID] = true
 	r.ranges[ends] = append(r.ranges[ends], one)
 	if smaller(row.cells[4], row.cells[5]) {
-		one.ends = [2]string{ends[1], ends[0]}
+		one.ends = reversed(ends)
 		r.implied = append(r.implied, one)
 	}
 }

@@ -139,7 +139,7 @@ func (p *planner) checkGuess() {
 	doubt := layout.Doubt(func(yield func(a, b string) bool) {
 		seen := map[[2]int]bool{}
 		for _, ends := range p.order {
-			if seen[ends] = true; !seen[[2]int{ends[1], ends[0]}] && !yield(name(ends[0]), name(ends[1])) {
+			if seen[ends] = true; !seen[reversed(ends)] && !yield(name(ends[0]), name(ends[1])) {
 				return
 			}
 		}
@@ -151,8 +151,8 @@ func (p *planner) checkGuess() {
 
 // doubt refuses the plan, or only warns if it is stored. It reports whether to read on.
 func (p *planner) doubt(reason, columns string) bool {
-	stored, message := p.isStored(p.name), p.hint(layout.Refusal(reason, contactLayouts, "columns="+columns))
-	p.Report.Put(diagnostic.Diagnostic{File: p.file, Line: 1, Warning: stored, Message: message})
+	message := p.hint(layout.Refusal(reason, contactLayouts, "columns="+columns))
+	p.Report.Put(diagnostic.Diagnostic{File: p.file, Line: 1, Warning: p.stored, Message: message})
 	p.guessed = "" // one message is enough
-	return stored
+	return p.stored
 }

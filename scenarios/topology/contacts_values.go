@@ -2,6 +2,7 @@ package topology
 
 import (
 	"bytes"
+	"cmp"
 	"fmt"
 	"slices"
 
@@ -23,7 +24,7 @@ func (p *planner) setValues(ends [2]int, spans []span) {
 			p.notes.Add("queue", 1, diagnostic.Diagnostic{Mistake: "conflict", Line: s.line, Key: "queue",
 				Message: "differs between contacts; using the first", Refusal: "differs between contacts, but a link has only one queue"})
 		}
-		first.take(s.values, false)
+		first = first.or(s.values)
 	}
 	first.apply(d)
 	takesDefault := func(s span) bool { return s.values.latency == &p.Scenario.Link.Latency } // see ion.connect
@@ -67,17 +68,13 @@ func (v linkValues) contradict(w linkValues) bool {
 	return differs(v.latency, w.latency) || differs(v.loss, w.loss) || differs(v.bandwidth, w.bandwidth)
 }
 
-// take adds what others say: what is not known yet, or all.
-func (v *linkValues) take(from linkValues, all bool) {
-	v.latency, v.loss = chosen(v.latency, from.latency, all), chosen(v.loss, from.loss, all)
-	v.bandwidth, v.queue = chosen(v.bandwidth, from.bandwidth, all), chosen(v.queue, from.queue, all)
-}
-
-func chosen[T any](old, other *T, other1st bool) *T {
-	if old == nil || other1st && other != nil {
-		return other
-	}
-	return old
+// or returns v with the values that it lacks taken from w.
+func (v linkValues) or(w linkValues) linkValues {
+	v.latency = cmp.Or(v.latency, w.latency)
+	v.loss = cmp.Or(v.loss, w.loss)
+	v.bandwidth = cmp.Or(v.bandwidth, w.bandwidth)
+	v.queue = cmp.Or(v.queue, w.queue)
+	return v
 }
 
 func (v linkValues) apply(d *Draft) {
@@ -104,7 +101,7 @@ func (v linkValues) apply(d *Draft) {
 func (p *planner) record(d *Draft, now linkValues, spans []span) {
 	profile := netmodel.Profile{Loss: now.loss != nil, Bandwidth: now.bandwidth != nil}
 	for _, s := range spans {
-		now.take(s.values, true)
+		now = s.values.or(now)
 		at := *d
 		now.apply(&at)
 		row := netmodel.ProfileRow{At: s.start, Latency: p.Mean(*at.Spec), Loss: at.Spec.Loss, Bandwidth: int64(at.Spec.Bandwidth)}

@@ -54,7 +54,7 @@ func (g *Builder) ownLinks() {
 		if ok {
 			g.override(ends, entry, i, path+keys[0])
 			if entry.From == "" {
-				g.override([2]int{ends[1], ends[0]}, entry, i, path+keys[1])
+				g.override(reversed(ends), entry, i, path+keys[1])
 			}
 		}
 	}
@@ -101,21 +101,22 @@ func (g *Builder) override(ends [2]int, entry *schema.Links, i int, place string
 	if known {
 		d = g.Links[at]
 	}
+	name := func() string { return g.IDs[ends[0]] + "->" + g.IDs[ends[1]] } // only problems need it, and links are many
 	_, only := g.Scenario.Topology.Kind.(schema.OwnLinks)
 	switch {
 	case known && d.entry >= 0:
-		g.Report.Add(place, g.IDs[ends[0]]+"->"+g.IDs[ends[1]], "is already defined by links[%d]; each direction can have only one entry", d.entry)
+		g.Report.Add(place, name(), "is already defined by links[%d]; each direction can have only one entry", d.entry)
 		return
 	case !known && g.dead[[2]string{g.IDs[ends[0]], g.IDs[ends[1]]}]: // adding it would hide the outage
-		g.Lint("dead_link", place, g.IDs[ends[0]]+"->"+g.IDs[ends[1]],
+		g.Lint("dead_link", place, name(),
 			"has no effect, because this link was measured as dead; to restore it, edit the topology's file")
 		return
 	case !known && g.Scenario.Radio != nil && (entry.Wired || entry.PathLoss != nil || g.radio == nil): // the entry decides on the link
 	case !known && (g.hearing != nil || g.moves(ends[0]) || g.moves(ends[1])): // adding it would connect nodes that never meet
-		g.Lint("out_of_range", place, g.IDs[ends[0]]+"->"+g.IDs[ends[1]], "has no effect, because these nodes are never in range")
+		g.Lint("out_of_range", place, name(), "has no effect, because these nodes are never in range")
 		return
 	case !known && !only && !g.nodesOpen:
-		g.Lint("link_added", place, g.IDs[ends[0]]+"->"+g.IDs[ends[1]], "is not a link of the topology; link added")
+		g.Lint("link_added", place, name(), "is not a link of the topology; link added")
 	}
 	d.entry = i
 	ApplyValues(entry, d.Own())

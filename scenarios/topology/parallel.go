@@ -118,7 +118,7 @@ func (g *Builder) costsOf(d *parallelDraft) []int64 {
 func (g *Builder) parallelLinks(m *Mesh) map[Ends][]parallelLink {
 	links := map[Ends][]parallelLink{}
 	for _, d := range g.parallel {
-		e := Ends{m.byID[g.IDs[d.Ends[0]]], m.byID[g.IDs[d.Ends[1]]]}
+		e := g.endsIn(m, d.Ends)
 		l := parallelLink{number: d.row.Number, values: *d.Spec, labels: valueOr(d.labels, nil)}
 		if !d.isSpare {
 			l.values = m.Link(e.From, e.To).Link

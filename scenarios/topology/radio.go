@@ -206,7 +206,7 @@ func (g *Builder) checkWires() {
 		if d.path.Radio {
 			continue
 		}
-		if back, known := g.Find([2]int{d.Ends[1], d.Ends[0]}); known && g.Links[back].path.Radio {
+		if back, known := g.Find(reversed(d.Ends)); known && g.Links[back].path.Radio {
 			from, to := g.IDs[d.Ends[0]], g.IDs[d.Ends[1]]
 			g.Add(schema.ElementPath("links", d.entry)+".wired", true, "applies only to %s->%s, but %s->%s is a radio link; a pair has one kind of link, so use between", from, to, to, from)
 		}

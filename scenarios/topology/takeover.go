@@ -142,11 +142,7 @@ func (m *Mesh) AfterTakeover(failed SingleLink) *Mesh {
 // backups returns the pairs that survive the failure of any one of their parallel links. Each direction has the
 // latency with which it is then left at worst.
 func (m *Mesh) backups() (all []graph.Link) {
-	var ends []Ends
-	for e := range m.parallel {
-		ends = append(ends, e)
-	}
-	for _, pair := range PairsOf(ends) {
+	for _, pair := range PairsOf(slices.Collect(maps.Keys(m.parallel))) {
 		all = append(all, m.backupsOf(pair)...)
 	}
 	return all

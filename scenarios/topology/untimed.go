@@ -25,7 +25,7 @@ func (g *Builder) untimed(m *Mesh) (links []Ends) {
 	}
 	for i := range g.Links {
 		if d := &g.Links[i]; !d.Timed {
-			links = append(links, Ends{m.byID[g.IDs[d.Ends[0]]], m.byID[g.IDs[d.Ends[1]]]})
+			links = append(links, g.endsIn(m, d.Ends))
 		}
 	}
 	slices.SortFunc(links, CompareEnds)
