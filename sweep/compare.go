@@ -79,20 +79,22 @@ func (r *Results) compare(key string, metrics []metric) []Difference {
 		if first == i {
 			continue
 		}
+		from, to := &r.Points[first], &r.Points[i]
+		pairs := pairRuns(from, to)
 		for _, m := range metrics {
 			d := Difference{
 				Settings: r.otherSettings(i, k), Metric: m.name, Key: key, metric: m, from: first, to: i,
-				From: plainText(r.Points[first].Values[k]), To: plainText(r.Points[i].Values[k]),
+				From: plainText(from.Values[k]), To: plainText(to.Values[k]),
 			}
-			d.measure(&r.Points[first], &r.Points[i])
-			d = d.countingCuts(&r.Points[first], &r.Points[i])
+			d.measure(pairs)
+			d = d.countingCuts(from, to)
 			if name, ok := lossesOmittedBy(m.name); ok {
 				sign := 1.
 				if part, ok := strings.CutSuffix(name, ".loss"); ok && r.Plan.column("store.held") >= 0 {
 					name, sign = part+".delivery_ratio", -1 // loss omits the messages that wait in stores
 				}
 				losses := Difference{metric: r.Plan.metric(name)}
-				losses.measure(&r.Points[first], &r.Points[i])
+				losses.measure(pairs)
 				d.fasterLosesMore = losses.significant() && sign*losses.Change.Mean*d.Change.Mean < 0
 			}
 			all = append(all, d)
@@ -136,17 +138,12 @@ func (r *Results) otherSettings(point, key int) string {
 }
 
 // measure fills in the numbers of a difference from the runs of two points.
-func (d *Difference) measure(from, to *PointRuns) {
+func (d *Difference) measure(pairs []runPair) {
 	var before, after, meaningful moments
 	var paired pairedChanges
-	seeds, censored := 0, 0
-	for i, a := range from.Runs {
-		j, found := slices.BinarySearch(to.Seeds, from.Seeds[i])
-		if !found {
-			continue
-		}
-		seeds++
-		b := to.Runs[j]
+	censored := 0
+	for _, p := range pairs {
+		a, b := p.before, p.after
 		x, hasX := d.metric.value(a)
 		y, hasY := d.metric.value(b)
 		d.hasValues = d.hasValues || hasX || hasY
@@ -167,7 +164,7 @@ func (d *Difference) measure(from, to *PointRuns) {
 	}
 	changes := paired.values()
 	d.Before, d.After, d.Change = before.mean, after.mean, Summarize(changes)
-	d.Change.setCoverage(seeds, censored, &meaningful)
+	d.Change.setCoverage(len(pairs), censored, &meaningful)
 	if d.metric.boolean && len(changes) > 0 {
 		d.Change.setInterval(pairedProportions(occurrences(changes, 1), occurrences(changes, -1), len(changes)))
 	}

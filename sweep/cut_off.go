@@ -79,7 +79,7 @@ func (d Difference) countingCuts(from, to *PointRuns) Difference {
 		return d
 	}
 	withCuts := Difference{Settings: d.Settings, Metric: d.Metric, Key: d.Key, From: d.From, To: d.To, metric: d.metric.withCuts()}
-	withCuts.measure(from, to)
+	withCuts.measure(pairRuns(from, to))
 	withCuts.hidesRise = false // runs with a cut, and those without any outage, are always censored
 	withCuts.hidesFall = false
 	if withCuts.Clear() || d.Clear() {

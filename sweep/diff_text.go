@@ -105,7 +105,7 @@ func (d *FolderDiff) findings() (lines []string) {
 func (d *FolderDiff) table(all bool) table {
 	t := table{Head: []string{"metric", "before", "after", "change", "result"}}
 	for _, c := range d.Changes {
-		notable := c.suspect || slices.Contains([]string{worse, undecided, better}, c.Result)
+		notable := c.suspect || c.isFinding()
 		if !notable && !all {
 			continue
 		}

@@ -44,7 +44,7 @@ func planForEach(t *testing.T, s *schema.Scenario, keys ...string) (*Plan, error
 		require.NoError(t, err, key)
 		vary(s, v)
 	}
-	return newPlanForEach(s, keys)
+	return newPlanForEach(s, keys, nil)
 }
 
 func TestEachValue(t *testing.T) {

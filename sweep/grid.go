@@ -93,7 +93,7 @@ func (g *Grid) Plan(all []*schema.Scenario, files []string, note func(string)) (
 	case len(all) > 1:
 		return newPlanForSeveral(all, files, g.Each)
 	case g.Sites == "":
-		return newPlanForEach(s, g.Each)
+		return newPlanForEach(s, g.Each, nil)
 	}
 	node, file, ok := strings.Cut(g.Sites, "=")
 	if !ok {
@@ -107,7 +107,7 @@ func (g *Grid) Plan(all []*schema.Scenario, files []string, note func(string)) (
 		note(text)
 	}
 	outfile.Protect(file)
-	return newPlanAtSites(s, g.Each, sites)
+	return newPlanForEach(s, g.Each, sites)
 }
 
 // Show applies the values of --metric and --sort, which may be "".

@@ -112,35 +112,29 @@ func IsDetail(metric string, headline []string) bool {
 	return strings.HasPrefix(metric, "traffic.flows.") && !slices.Contains(headline, metric)
 }
 
-// uninformative returns a test for metrics that text for people omits unless they are in the
-// headline: traffic.honest.* repeats traffic.* if all traffic is between honest nodes, and
+// otherMetrics returns the metrics outside the headline, with or without details. It omits those that tell
+// people nothing: traffic.honest.* repeats traffic.* if all traffic is between honest nodes, and
 // trust.levels.unknown only counts the pairs of nodes if no run uses trust.
-func (r *Results) uninformative() func(metric string) bool {
+func (r *Results) otherMetrics(headline []string, details bool) []metric {
 	allHonest := true
 	for _, name := range []string{"sent", "expected"} {
 		allHonest = allHonest && r.agree(r.Plan.metric("traffic."+name), r.Plan.metric("traffic.honest."+name))
 	}
-	usesTrust := false
-	for _, name := range []string{"trust.transitions", "trust.levels.trusted", "handshakes.started"} {
-		m := r.Plan.metric(name)
-		usesTrust = usesTrust || r.anyRun(func(run *Run) bool { v, _ := m.value(run); return v > 0 })
-	}
-	return func(metric string) bool {
-		return allHonest && strings.HasPrefix(metric, "traffic.honest.") || !usesTrust && metric == "trust.levels.unknown"
-	}
+	usesTrust := r.hasAny("trust.transitions", "trust.levels.trusted", "handshakes.started")
+	return slices.DeleteFunc(r.Plan.allMetrics(), func(m metric) bool {
+		tellsNothing := allHonest && strings.HasPrefix(m.name, "traffic.honest.") || !usesTrust && m.name == "trust.levels.unknown"
+		return tellsNothing || slices.Contains(headline, m.name) || !details && IsDetail(m.name, headline)
+	})
 }
 
 // secondary returns the metrics outside the headline that differ between runs, with or without
 // details. Of metrics that agree in every run it returns the first; aliases has the others.
 func (r *Results) secondary(details bool) (names []string, aliases map[string][]string) {
-	headline, uninformative := r.Headline(), r.uninformative()
-	var distinct []metric
-	for _, name := range headline {
-		distinct = append(distinct, r.Plan.metric(name))
-	}
+	headline := r.Headline()
+	distinct := r.Plan.metricsNamed(headline)
 	aliases = map[string][]string{}
-	for _, m := range r.Plan.allMetrics() {
-		if slices.Contains(headline, m.name) || !details && IsDetail(m.name, headline) || uninformative(m.name) || !r.varies(m) {
+	for _, m := range r.otherMetrics(headline, details) {
+		if !r.varies(m) {
 			continue
 		}
 		if i := slices.IndexFunc(distinct, func(other metric) bool { return r.agree(m, other) }); i >= 0 {

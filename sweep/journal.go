@@ -105,35 +105,16 @@ type journalHead struct {
 	transition
 }
 
+// journalLine is any line as it is read: a head or a run, perhaps of an older release.
 type journalLine struct {
 	journalHead
-	Point    string       `json:"point"`
-	Seed     sim.Seed     `json:"seed"`
-	Verdict  string       `json:"verdict"`
-	Digest   string       `json:"digest"`
-	Values   []any        `json:"values"`
-	Bounded  []string     `json:"bounded"`
-	Gap      tally.Gap    `json:"gap"`
-	CutOff   int          `json:"cut_off_pairs"`
-	Ideal    bool         `json:"ideal_routing"`
-	Idle     []string     `json:"idle_faults"`
-	Warnings []run.Notice `json:"warnings"`
-	Notices  []run.Notice `json:"notices"`
-	Allowed  []string     `json:"allow_warnings"`
+	runLine
 
-	Cuts        map[string]cutValues `json:"cuts"`
-	CutsTraffic bool                 `json:"cuts_traffic"`
-	WithCuts    map[string]float64   `json:"with_cuts"` // engine 17 stored this instead of Cuts
-
-	Acted    []string       `json:"acted"`
-	Untested []run.Untested `json:"untested"`
-
-	Unmet     []string `json:"unmet"`
-	Reproduce string   `json:"reproduce"`
-	OnlyFlow  *string  `json:"only_flow"`
+	Warnings []run.Notice       `json:"warnings"`  // see warningsOf
+	WithCuts map[string]float64 `json:"with_cuts"` // engine 17 stored this instead of Cuts
 }
 
-// runLine is a journalLine as it is written.
+// runLine is a run as it is written.
 type runLine struct {
 	Point   string         `json:"point"`
 	Seed    sim.Seed       `json:"seed"`

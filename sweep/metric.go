@@ -66,13 +66,15 @@ func (p *Plan) metric(name string) metric {
 	return m
 }
 
-func (p *Plan) allMetrics() []metric {
-	all := make([]metric, len(p.metrics.Names))
-	for i, name := range p.metrics.Names {
+func (p *Plan) metricsNamed(names []string) []metric {
+	all := make([]metric, len(names))
+	for i, name := range names {
 		all[i] = p.metric(name)
 	}
 	return all
 }
+
+func (p *Plan) allMetrics() []metric { return p.metricsNamed(p.metrics.Names) }
 
 // splitName splits the name of a metric at its last dot.
 func splitName(name string) (group, last string) {

@@ -92,10 +92,17 @@ func (r *Results) siteRanking() *Sorting {
 	if r.Plan.Sorting != nil || !slices.ContainsFunc(r.Plan.Keys, siteKey.MatchString) {
 		return nil
 	}
+	return r.headlineRanking(true)
+}
+
+// headlineRanking puts the best or the worst point first, by the first headline metric that can tell which that is.
+// It returns nil if there is no such metric.
+func (r *Results) headlineRanking(bestFirst bool) *Sorting {
 	for _, name := range r.Headline() {
 		good := metricdef.OfName(name).Good
 		if good != metricdef.Neither && !r.Plan.metric(name).formula && !r.isFlat(name) {
-			return &Sorting{name, good == metricdef.Lower}
+			lowIsGood := good == metricdef.Lower
+			return &Sorting{Metric: name, Ascending: lowIsGood == bestFirst}
 		}
 	}
 	return nil

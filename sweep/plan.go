@@ -54,17 +54,12 @@ const MaxPoints = 10_000
 
 // NewPlan returns the plan of a scenario's [sweep]. The error is of type schema.Errors
 // and has all problems.
-func NewPlan(s *schema.Scenario) (*Plan, error) { return newPlanForEach(s, nil) }
+func NewPlan(s *schema.Scenario) (*Plan, error) { return newPlanForEach(s, nil, nil) }
 
 // newPlanForEach is NewPlan for a grid in which some keys have their values from eachValue.
 // Nobody chose those values, so a point that they make invalid, such as traffic from a node to
-// itself, is listed in Plan.Skipped instead of being an error.
-func newPlanForEach(s *schema.Scenario, each []string) (*Plan, error) {
-	return newPlanAtSites(s, each, nil)
-}
-
-// newPlanAtSites is newPlanForEach for a grid that also tries each of the sites, which may be nil.
-func newPlanAtSites(s *schema.Scenario, each []string, sites *siteList) (*Plan, error) {
+// itself, is listed in Plan.Skipped instead of being an error. The grid also tries each of the sites, which may be nil.
+func newPlanForEach(s *schema.Scenario, each []string, sites *siteList) (*Plan, error) {
 	p, problems := newGrid(s, each, sites)
 	if p == nil {
 		return nil, problems.all

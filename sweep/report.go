@@ -92,18 +92,18 @@ func (r *Results) Write(folder, compared string) (notes []string, err error) {
 func (r *Results) page(compared string) *reportPage {
 	shown := r.shown(compared)
 	runs, failed := r.Count()
+	size := human.Plural(int64(runs), "run", "runs") + " over " + human.Plural(int64(len(r.Points)), "combination", "combinations")
 	headline, differences := r.Headline(), shown.Compare(compared)
 	others, aliases := r.secondary(false)
 	p := &reportPage{
 		CSS: template.CSS(report.Style()), Name: r.Plan.Scenario, Scenarios: r.Plan.sources(), Notes: r.ReleaseNotes(),
-		Lead:     fmt.Sprintf("%s, seeds %v.", r.outcome(), r.Plan.Seeds),
+		Lead:     fmt.Sprintf("%s, seeds %v.", r.outcome(size), r.Plan.Seeds),
 		Constant: r.constantTable(), Conclusion: r.Conclusion(differences),
 		Changes:      shown.mainChanges(differences, headline, shown.Order(), true),
 		OtherChanges: changesTable(differences, clearlyDifferent(differences, others)),
 	}
 	if !r.HasChecks() && r.RejectedBy == "" && len(r.Idle()) == 0 {
-		p.Lead = fmt.Sprintf("%s over %s, seeds %v. The scenario has no expectations.",
-			human.Plural(int64(runs), "run", "runs"), human.Plural(int64(len(r.Points)), "combination", "combinations"), r.Plan.Seeds)
+		p.Lead = fmt.Sprintf("%s, seeds %v. The scenario has no expectations.", size, r.Plan.Seeds)
 	}
 	for _, w := range r.AllWarnings() {
 		if !w.Allowed {
@@ -153,11 +153,9 @@ func (r *Results) addTables(p *reportPage, o *overview) (notes []string) {
 	return o.notes(true)
 }
 
-// outcome states the verdict as the terminal's first line does.
-func (r *Results) outcome() string {
-	runs, failed := r.Count()
-	size := human.Plural(int64(runs), "run", "runs") + " over " + human.Plural(int64(len(r.Points)), "combination", "combinations")
-	if failed > 0 {
+// outcome states the verdict as the terminal's first line does. size counts the runs and points in words.
+func (r *Results) outcome(size string) string {
+	if _, failed := r.Count(); failed > 0 {
 		size += fmt.Sprintf(", %d did not pass", failed)
 	}
 	if r.Missing > 0 {
@@ -179,10 +177,10 @@ func (r *Results) outcome() string {
 
 // constantTable lists the metrics outside the headline that have the same value in every run.
 func (r *Results) constantTable() table {
-	t, headline, uninformative := table{Head: []string{"metric", "value"}}, r.Headline(), r.uninformative()
+	t := table{Head: []string{"metric", "value"}}
 	point := slices.IndexFunc(r.Points, func(p PointRuns) bool { return len(p.Runs) > 0 })
-	for _, m := range r.Plan.allMetrics() {
-		if point < 0 || slices.Contains(headline, m.name) || IsDetail(m.name, headline) || uninformative(m.name) || r.varies(m) {
+	for _, m := range r.otherMetrics(r.Headline(), false) {
+		if point < 0 || r.varies(m) {
 			continue
 		}
 		if v, known := m.value(r.Points[point].Runs[0]); known {

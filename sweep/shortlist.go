@@ -84,12 +84,7 @@ func (r *Results) mostTelling() *Sorting {
 	if i := slices.IndexFunc(headline, func(name string) bool { return metricdef.IsTook(name) || outage.IsName(name) }); i >= 0 {
 		return &Sorting{Metric: headline[i]}
 	}
-	for _, name := range headline {
-		if good := metricdef.OfName(name).Good; good != metricdef.Neither && !r.Plan.metric(name).formula && !r.isFlat(name) {
-			return &Sorting{name, good == metricdef.Higher}
-		}
-	}
-	return nil
+	return r.headlineRanking(false)
 }
 
 // involving returns the differences that concern some points. A first value counts only where another key picks its row.

@@ -265,15 +265,11 @@ func (r *Results) Spread(point int, verbose bool) string {
 		t.Rows = [][]string{{passRate.name, "", "", "", "", passRate.estimate(s)}}
 		t.record(s, s.hasInterval())
 	}
-	headline, uninformative := r.Headline(), r.uninformative()
-	others := slices.DeleteFunc(slices.Clone(r.Metrics()), func(name string) bool {
-		return slices.Contains(headline, name) || !verbose && IsDetail(name, headline) || uninformative(name)
-	})
-	for i, name := range slices.Concat(headline, others) {
-		m := r.Plan.metric(name)
+	headline := r.Headline()
+	for i, m := range slices.Concat(r.Plan.metricsNamed(headline), r.otherMetrics(headline, verbose)) {
 		s := m.summarize(r.Points[point].Runs, Confidence)
 		if i < len(headline) || s.Max > 0 {
-			row := []string{name}
+			row := []string{m.name}
 			for _, v := range []float64{s.Min, s.P50, s.P95, s.Max} {
 				row = append(row, m.formatStatistic(v, s))
 			}
