@@ -58,7 +58,8 @@ traffic = [{ rate = "20/s" }, { from = "n0", to = "n1", rate = "20/s" }]
 			newPage([]*Run{r})
 			want := decided(r.traffic()) - r.traffic().Delivered
 			assert.Equal(t, name == "backlog", want > 0)
-			assert.Equal(t, want, c.dueOverTime().sum()-c.gotOverTime().sum(), "in the timeline")
+			due, got := c.deliveriesOverTime()
+			assert.Equal(t, want, due.sum()-got.sum(), "in the timeline")
 			var missing int64
 			for _, p := range c.messages.pairs {
 				missing += int64(p.due - p.got)

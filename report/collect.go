@@ -67,6 +67,12 @@ type pair struct{ a, b sim.NodeID }
 // either is the pair whichever comes first.
 func either(a, b sim.NodeID) pair { return pair{min(a, b), max(a, b)} }
 
+// endsOf is either for a link of a Mesh.
+func endsOf(link [2]int) pair { return either(sim.NodeID(link[0]), sim.NodeID(link[1])) }
+
+// ends is the sender and the receiver.
+func (l RadioLink) ends() pair { return pair{sim.NodeID(l.From), sim.NodeID(l.To)} }
+
 func comparePairs(x, y pair) int { return cmp.Or(cmp.Compare(x.a, y.a), cmp.Compare(x.b, y.b)) }
 
 // ReadsAnnotations implements trace.AnnotatedSink.

@@ -120,7 +120,7 @@ func (r *Run) ground(l *Layout, plain bool) *ground {
 	}
 	drawn := map[pair]bool{}
 	for _, ends := range f.Up {
-		if link := either(sim.NodeID(ends[0]), sim.NodeID(ends[1])); plain && !g.linkless && !drawn[link] {
+		if link := endsOf(ends); plain && !g.linkless && !drawn[link] {
 			drawn[link] = true
 			lines := &links
 			if r.channel.isWire(ends) {

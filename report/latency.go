@@ -89,7 +89,7 @@ func percentiles(s trace.LatencySummary) []percentile {
 func latencySentence(traffic trace.ClassSummary) string {
 	s := traffic.LatencyNS
 	text := "p50 " + percentileText(s, 50, s.P50) + ", p95 " + percentileText(s, 95, s.P95) + ", max " + percentileText(s, 100, s.Max) +
-		". " + human.Count(s.Count) + " of " + human.Count(decided(traffic)) + " messages were delivered"
+		". " + outOf(s.Count, decided(traffic)) + " messages were delivered"
 	if s.Censored > 0 {
 		text += "; " + human.Plural(s.Censored, "overdue message counts", "overdue messages count") + " as the slowest"
 	}

@@ -3,7 +3,6 @@ package report
 import (
 	"time"
 
-	"meshsim/sim"
 	"meshsim/trace"
 )
 
@@ -43,7 +42,7 @@ func newLinks(a axis, m Mesh) links {
 	l := links{axis: a, ends: m.Links, of: make(map[pair]int32, len(m.Links)), all: make([]link, len(m.Links)), drawn: len(m.Links) <= mostDrawn, dots: make([][]dot, a.n), underWay: make(series, a.n)}
 	l.carried, l.gone, l.timed = make(series, a.n), make(series, a.n), l.drawn || m.Field != nil
 	for i, e := range m.Links {
-		l.of[either(sim.NodeID(e[0]), sim.NodeID(e[1]))] = int32(i)
+		l.of[endsOf(e)] = int32(i)
 		if l.drawn {
 			l.all[i].carry, l.all[i].gone, l.all[i].offer = make(series, a.n), make(series, a.n), make(series, a.n)
 		}

@@ -5,7 +5,6 @@ import (
 	"strings"
 	"unicode"
 
-	"meshsim/internal/text/human"
 	"meshsim/sim"
 )
 
@@ -104,17 +103,12 @@ func (r *Run) ordered() []sim.NodeID {
 			sides[n] = append(sides[n], side)
 		}
 	}
-	all := make([]sim.NodeID, len(r.mesh.Names))
-	for i := range all {
-		all[i] = sim.NodeID(i)
-	}
-	slices.SortStableFunc(all, func(a, b sim.NodeID) int {
+	return sorted(len(r.mesh.Names), func(a, b sim.NodeID) int {
 		if c := slices.Compare(sides[a], sides[b]); c != 0 {
 			return c
 		}
 		return r.Compare(r.mesh.Names[a], r.mesh.Names[b])
 	})
-	return all
 }
 
 // reachView says who gets through to whom.
@@ -170,7 +164,8 @@ func (r *Run) reach() *reachView {
 	}
 	slices.SortFunc(to, func(a, b sim.NodeID) int { return slices.Index(order, a) - slices.Index(order, b) })
 	v := &reachView{Turned: len(from) > 2*len(to)}
-	v.Said = "Most undelivered messages: " + r.mesh.Names[worst.a] + " to " + r.mesh.Names[worst.b] + ", with " + human.Count(int64(w.got)) + " of " + human.Count(int64(w.due)) + " delivered."
+	v.Said = "Most undelivered messages: " + r.mesh.Names[worst.a] + " to " + r.mesh.Names[worst.b] +
+		", with " + outOf(int64(w.got), int64(w.due)) + " delivered."
 	if v.Turned {
 		v.Matrix = newMatrix(r.markedNames(), to, from, reachClasses, func(row, column sim.NodeID) string { return of(column, row).class() })
 	} else {

@@ -38,7 +38,7 @@ func newOutages(a axis, down [][2]int) outages {
 	o := outages{axis: a, since: map[pair]time.Duration{}, failed: map[pair]bool{}, falls: map[sim.NodeID]fall{}}
 	o.nodes, o.links = make(series, a.n), make(series, a.n)
 	for _, l := range down {
-		o.since[either(sim.NodeID(l[0]), sim.NodeID(l[1]))] = 0
+		o.since[endsOf(l)] = 0
 	}
 	return o
 }
@@ -48,21 +48,20 @@ func (o *outages) emit(e *trace.Event) {
 	if e.Kind == trace.LinkDown || e.Kind == trace.LinkUp {
 		what = either(e.Node, e.Peer)
 	}
-	since, down := o.since[what]
-	switch e.Kind {
-	case trace.LinkDown, trace.NodeDown:
-		if !down {
-			o.since[what], o.failed[what] = time.Duration(e.T), e.Cause != 0
-		}
-	default:
-		if down {
-			o.ended(what, since, time.Duration(e.T))
-			delete(o.since, what)
-		}
+	if e.Kind != trace.LinkDown && e.Kind != trace.NodeDown {
+		o.end(what, time.Duration(e.T))
+	} else if _, down := o.since[what]; !down {
+		o.since[what], o.failed[what] = time.Duration(e.T), e.Cause != 0
 	}
 }
 
-func (o *outages) ended(what pair, from, to time.Duration) {
+// end ends the outage of a link or node, if it is down.
+func (o *outages) end(what pair, to time.Duration) {
+	from, down := o.since[what]
+	if !down {
+		return
+	}
+	delete(o.since, what)
 	steps := o.links
 	if what.b == sim.NoNode {
 		steps = o.nodes
@@ -83,16 +82,9 @@ func (o *outages) ended(what pair, from, to time.Duration) {
 // finish ends what is still down at the end of the run.
 func (o *outages) finish(names int, links [][2]int) {
 	for i := range names {
-		o.finishOne(pair{sim.NodeID(i), sim.NoNode})
+		o.end(pair{sim.NodeID(i), sim.NoNode}, o.axis.end+1)
 	}
 	for _, l := range links {
-		o.finishOne(either(sim.NodeID(l[0]), sim.NodeID(l[1])))
-	}
-}
-
-func (o *outages) finishOne(what pair) {
-	if since, down := o.since[what]; down {
-		o.ended(what, since, o.axis.end+1)
-		delete(o.since, what)
+		o.end(endsOf(l), o.axis.end+1)
 	}
 }

@@ -311,20 +311,18 @@ func (r *Run) dropsAtNodes() (sum int64) {
 
 // lossSentence says whether links lose alike or some far more.
 func (r *Run) lossSentence() string {
-	order := r.byLoss()
-	var lost, first int64
-	for n, i := range order {
-		lost += r.links.all[i].lost
-		if n < 3 {
-			first += r.links.all[i].lost
-		}
-	}
-	switch most := r.links.all[order[0]].lost; {
-	case lost == 0:
+	lost := r.gone()
+	if lost == 0 {
 		return "No packets were lost on links."
-	case most*5 > lost*2:
-		return human.Plural(lost, "packet was", "packets were") + " lost on links, " + percent(most, lost) + " of them between " + r.linkEnds(order[0]) + "."
-	default:
-		return human.Plural(lost, "packet was", "packets were") + " lost on links, " + percent(first, lost) + " of them on the three links that lost the most."
 	}
+	text := human.Plural(lost, "packet was", "packets were") + " lost on links, "
+	order := r.byLoss()
+	if most := r.links.all[order[0]].lost; most*5 > lost*2 {
+		return text + percent(most, lost) + " of them between " + r.linkEnds(order[0]) + "."
+	}
+	var first int64
+	for _, i := range order[:min(3, len(order))] {
+		first += r.links.all[i].lost
+	}
+	return text + percent(first, lost) + " of them on the three links that lost the most."
 }

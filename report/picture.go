@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"meshsim/internal/text/human"
-	"meshsim/sim"
 )
 
 // picture is the mesh with its traffic: a link's width is what it carries, the orange
@@ -58,8 +57,6 @@ func (r *Run) notable() (busiest, lossiest []int) {
 		if l[i].offered > 0 {
 			shares = append(shares, l[i].share())
 		}
-		busiest = append(busiest, i)
-		lossiest = append(lossiest, i)
 	}
 	if len(l) == 0 {
 		return nil, nil
@@ -72,12 +69,12 @@ func (r *Run) notable() (busiest, lossiest []int) {
 	if len(l) < 40 {
 		most = 2
 	}
-	slices.SortStableFunc(busiest, func(a, b int) int { return cmp.Compare(l[b].carried, l[a].carried) })
+	busiest = sorted(len(l), func(a, b int) int { return cmp.Compare(l[b].carried, l[a].carried) })
 	busiest = busiest[:min(most, len(busiest))]
+	lossiest = sorted(len(l), func(a, b int) int { return cmp.Compare(l[b].share(), l[a].share()) })
 	lossiest = slices.DeleteFunc(lossiest, func(i int) bool { // no more than chance does to an even mesh
 		return l[i].lost <= 4 || l[i].share() <= 1.5*usual+3*math.Sqrt((usual+0.001)/float64(l[i].offered))
 	})
-	slices.SortStableFunc(lossiest, func(a, b int) int { return cmp.Compare(l[b].share(), l[a].share()) })
 	return busiest, lossiest[:min(3, len(lossiest))]
 }
 
@@ -123,7 +120,7 @@ func (r *Run) picture() *picture {
 	for i, m := range p.Layout.Marks {
 		p.Marks = append(p.Marks, pictureMark{m, i < len(lossiest)})
 	}
-	p.Label = "Topology: " + human.Plural(int64(len(r.mesh.Names)), "node", "nodes") + ", " + human.Plural(int64(len(r.mesh.Links)), "link", "links")
+	p.Label = "Topology: " + r.mesh.size()
 	if field != nil {
 		p.Ground = r.ground(&p.Layout, plain)
 	}
@@ -202,17 +199,13 @@ func (r *Run) title(node int) string {
 }
 
 // linkName names a link by its ends.
-func (r *Run) linkName(i int) string {
-	return r.pairName(sim.NodeID(r.mesh.Links[i][0]), sim.NodeID(r.mesh.Links[i][1]), " – ")
-}
+func (r *Run) linkName(i int) string { return r.pairName(endsOf(r.mesh.Links[i]), " – ") }
 
 // linkEnds is linkName within a sentence.
-func (r *Run) linkEnds(i int) string {
-	return r.pairName(sim.NodeID(r.mesh.Links[i][0]), sim.NodeID(r.mesh.Links[i][1]), " and ")
-}
+func (r *Run) linkEnds(i int) string { return r.pairName(endsOf(r.mesh.Links[i]), " and ") }
 
-func (r *Run) pairName(a, b sim.NodeID, between string) string {
-	x, y := r.mesh.Names[a], r.mesh.Names[b]
+func (r *Run) pairName(p pair, between string) string {
+	x, y := r.mesh.Names[p.a], r.mesh.Names[p.b]
 	if r.Compare(x, y) > 0 {
 		x, y = y, x
 	}

@@ -4,7 +4,6 @@ import (
 	"slices"
 	"strings"
 
-	"meshsim/internal/text/human"
 	"meshsim/trace"
 )
 
@@ -53,7 +52,7 @@ func (r *Run) protocolFindings() []string {
 		{m.Claims.Overdue, m.Claims.Sent, "Claims overdue"},
 	} {
 		if f.n > 0 {
-			found = append(found, f.what+": "+human.Count(f.n)+" of "+human.Count(f.of)+".")
+			found = append(found, f.what+": "+outOf(f.n, f.of)+".")
 		}
 	}
 	return found

@@ -72,19 +72,19 @@ func (q *queues) finish(end time.Duration) {
 }
 
 func (r *Run) queueTracks(s *scales) []track {
-	const height = 40
 	q := r.queues
-	peak := func(shape, value string, c *sendqueue.Change) *plot {
-		p := &plot{Columns: r.axis.n, Height: height, Layers: []layer{{"soft", shape}}, Label: "none"}
-		if c.Kind != "" {
-			p.Label = "at most " + value + ", from " + r.mesh.Names[c.Node] + " to " + r.mesh.Names[c.Peer]
+	peak := func(value string, c *sendqueue.Change) string {
+		if c.Kind == "" {
+			return "none"
 		}
-		return p
+		return "at most " + value + ", from " + r.mesh.Names[c.Node] + " to " + r.mesh.Names[c.Peer]
 	}
-	depth := peak(q.depth.area(s.queueDepth, height), human.Count(q.deepest.Depth)+" waiting", &q.deepest)
-	depth.linearAxis(float64(s.queueDepth), 1)
+	depth := countPlot("soft", q.depth, s.queueDepth, peak(human.Count(q.deepest.Depth)+" waiting", &q.deepest))
 	top := cmp.Or(s.queueWait, 1)
-	wait := peak(area(q.wait, top, height), scale.Moment(q.longest.Wait()), &q.longest)
+	wait := &plot{
+		Columns: r.axis.n, Height: countHeight, Layers: []layer{{"soft", area(q.wait, top, countHeight)}},
+		Label: peak(scale.Moment(q.longest.Wait()), &q.longest),
+	}
 	wait.fractionalAxis(top, "")
 	caveat := ""
 	if q.Guessed {

@@ -61,7 +61,7 @@ func newChannel(a axis, m Mesh) *channel {
 	c := &channel{Radio: m.Radio, axis: a, end: m.Duration, links: map[pair]*radioLink{}, radios: make([]radioUse, len(m.Names)), frames: make(series, a.n), failed: make(series, a.n)}
 	for _, l := range m.Radio.Links {
 		link := &radioLink{to: sim.NodeID(l.To), down: l.Down, low: l.Level, high: l.Level}
-		c.links[pair{sim.NodeID(l.From), link.to}] = link
+		c.links[l.ends()] = link
 		c.radios[l.From].hearers = append(c.radios[l.From].hearers, link)
 	}
 	return c

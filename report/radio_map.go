@@ -102,7 +102,7 @@ func (r *Run) drawRadios(p *picture) {
 	}
 	heard := make([][]RadioLink, len(p.Nodes))
 	for _, l := range c.Links {
-		l.Level = c.links[pair{sim.NodeID(l.From), sim.NodeID(l.To)}].high
+		l.Level = c.links[l.ends()].high
 		heard[l.To] = append(heard[l.To], l)
 	}
 	for i := range p.Nodes {
@@ -122,11 +122,11 @@ func (c *channel) oneWay(atStart bool) []pair {
 	}
 	up := map[pair]bool{}
 	for _, l := range c.Links {
-		up[pair{sim.NodeID(l.From), sim.NodeID(l.To)}] = !atStart || !l.Down
+		up[l.ends()] = !atStart || !l.Down
 	}
 	var all []pair
 	for _, l := range c.Links {
-		if p := (pair{sim.NodeID(l.From), sim.NodeID(l.To)}); up[p] && !up[pair{p.b, p.a}] {
+		if p := l.ends(); up[p] && !up[pair{p.b, p.a}] {
 			all = append(all, p)
 		}
 	}
@@ -172,7 +172,7 @@ func (r *Run) heardTip(node int, heard []RadioLink) string {
 	heard = slices.DeleteFunc(heard, func(l RadioLink) bool { return l.Level == 0 })
 	slices.SortStableFunc(heard, func(a, b RadioLink) int { return cmp.Compare(b.Level, a.Level) })
 	for _, l := range heard[:min(maxListed, len(heard))] {
-		text += "\n" + r.mesh.Names[l.From] + ": " + r.channel.links[pair{sim.NodeID(l.From), sim.NodeID(node)}].text(0)
+		text += "\n" + r.mesh.Names[l.From] + ": " + r.channel.links[l.ends()].text(0)
 	}
 	if len(heard) > maxListed {
 		text += "\n…"

@@ -80,9 +80,7 @@ func (s *stores) coded() (steps []string, peak int32) {
 
 // track plots the contents of all stores on an axis up to top.
 func (s *stores) track(top int64) track {
-	const height = 40
 	held := s.total.running()
-	p := &plot{Columns: s.axis.n, Height: height, Layers: []layer{{"soft", held.area(top, height)}}, Label: human.Count(int64(held[s.axis.n-1])) + " at the end"}
-	p.linearAxis(float64(top), 1)
+	p := countPlot("soft", held, top, human.Count(int64(held[s.axis.n-1]))+" at the end")
 	return track{Name: "Stored messages", Note: "counted at each holder", Plot: p}
 }

@@ -106,10 +106,10 @@ func (t *table) without(kept int) *table {
 }
 
 // sorted lists 0 … n−1 by a comparison.
-func sorted(n int, compare func(a, b int) int) []int {
-	all := make([]int, n)
+func sorted[I ~int | ~int32](n int, compare func(a, b I) int) []I {
+	all := make([]I, n)
 	for i := range all {
-		all[i] = i
+		all[i] = I(i)
 	}
 	slices.SortStableFunc(all, compare)
 	return all
@@ -229,7 +229,7 @@ func (r *Run) sessionTable() *table {
 	const most = 60
 	by := r.sessions.by
 	all := slices.SortedFunc(maps.Keys(by), func(a, b pair) int {
-		return cmp.Or(cmp.Compare(by[b].lost, by[a].lost), cmp.Compare(by[b].again, by[a].again), cmp.Compare(a.a, b.a), cmp.Compare(a.b, b.b))
+		return cmp.Or(cmp.Compare(by[b].lost, by[a].lost), cmp.Compare(by[b].again, by[a].again), comparePairs(a, b))
 	})
 	caption := "Sessions per pair of nodes, most dropped messages first"
 	if left := len(all) - most; left > 0 {
@@ -247,7 +247,7 @@ func (r *Run) sessionTable() *table {
 		if one.when != nil {
 			cells[5].Spark = sparkline(make(series, r.axis.n), one.when)
 		}
-		rows = append(rows, row{Name: r.pairName(p.a, p.b, " – "), Cells: cells})
+		rows = append(rows, row{Name: r.pairName(p, " – "), Cells: cells})
 	}
 	return newTable("sessions", caption, []string{"Pair", "Messages", "Retransmissions", "Reconnects", "Dropped", "Close reasons", "Retransmissions over time"}, rows)
 }

@@ -61,7 +61,7 @@ func (s *scales) include(r *Run) {
 		peak, _ := c.channel.use()
 		s.frames, s.busy = max(s.frames, c.channel.frames.max()), max(s.busy, slices.Max(peak))
 	}
-	due := c.dueOverTime()
+	due, _ := c.deliveriesOverTime()
 	s.messages = max(s.messages, due.max())
 	s.sessions = max(s.sessions, c.sessions.open.running().max())
 	s.queueDepth = max(s.queueDepth, c.queues.deepest.Depth)
@@ -81,20 +81,13 @@ func (s *scales) include(r *Run) {
 	}
 }
 
-func (c *Collector) dueOverTime() series {
-	sum := make(series, c.axis.n)
+// deliveriesOverTime adds up the expected and the actual deliveries of all flows.
+func (c *Collector) deliveriesOverTime() (due, got series) {
+	due, got = make(series, c.axis.n), make(series, c.axis.n)
 	for _, f := range c.messages.order {
-		sum = sum.plus(f.due)
+		due, got = due.plus(f.due), got.plus(f.got)
 	}
-	return sum
-}
-
-func (c *Collector) gotOverTime() series {
-	sum := make(series, c.axis.n)
-	for _, f := range c.messages.order {
-		sum = sum.plus(f.got)
-	}
-	return sum
+	return due, got
 }
 
 // pairsMet is how many pairs stand at another level than unknown.
@@ -131,10 +124,14 @@ func (r *Run) tracks(s *scales) []track {
 		all = append(all, r.trustTrack("Trust in adversaries", "(honest node, adversary) pairs", &levels, s.adversaryPairs))
 	}
 	if s.mistakes > 0 {
-		all = append(all, r.mistakeTrack(s))
+		total := r.mistakesOverTime().running()
+		p := countPlot("bad", total, s.mistakes, human.Count(total.max())+" accepted")
+		all = append(all, track{Name: "False claims accepted", Note: "running total", Plot: p})
 	}
 	if s.sessions > 0 {
-		all = append(all, r.sessionTrack(s))
+		open := r.sessions.open.running()
+		p := countPlot("soft", open, s.sessions, "at most "+human.Count(open.max())+" open")
+		all = append(all, track{Name: "Open sessions", Note: "counted at each end", Plot: p})
 	}
 	if s.queueDepth > 0 && !r.queues.partial {
 		all = append(all, r.queueTracks(s)...)
@@ -147,12 +144,13 @@ func (r *Run) tracks(s *scales) []track {
 	return append(all, r.dropTracks(trace.Node, "Drops at nodes", s)...)
 }
 
-func (r *Run) sessionTrack(s *scales) track {
-	const height = 40
-	open := r.sessions.open.running()
-	p := &plot{Columns: r.axis.n, Height: height, Layers: []layer{{"soft", open.area(s.sessions, height)}}, Label: "at most " + human.Count(open.max()) + " open"}
-	p.linearAxis(float64(s.sessions), 1)
-	return track{Name: "Open sessions", Note: "counted at each end", Plot: p}
+const countHeight = 40
+
+// countPlot returns a plot of counts on an axis up to top.
+func countPlot(class string, counts series, top int64, label string) *plot {
+	p := &plot{Columns: len(counts), Height: countHeight, Layers: []layer{{class, counts.area(top, countHeight)}}, Label: label}
+	p.linearAxis(float64(top), 1)
+	return p
 }
 
 // ratePlot returns a low plot of a shape. Its y axis shows only the top, a count per step, as a rate.
@@ -203,8 +201,8 @@ func (r *Run) active(f *Fault) []stretch {
 
 func (r *Run) messageTrack(s *scales) track {
 	const height = 76
-	due, got := r.dueOverTime(), r.gotOverTime()
-	p := &plot{Columns: r.axis.n, Height: height, Label: human.Count(got.sum()) + " of " + human.Count(due.sum()) + " messages delivered"}
+	due, got := r.deliveriesOverTime()
+	p := &plot{Columns: r.axis.n, Height: height, Label: outOf(got.sum(), due.sum()) + " messages delivered"}
 	p.Layers = []layer{{"bad", due.area(s.messages, height)}, {"good", got.area(s.messages, height)}}
 	key := []swatch{{"good", "delivered"}, {"bad", "not delivered"}}
 	p.rateAxis(s.messages, r.axis)
@@ -269,14 +267,6 @@ func (r *Run) latencyTrack(s *scales) track {
 		t.Note += ", logarithmic scale"
 	}
 	return t
-}
-
-func (r *Run) mistakeTrack(s *scales) track {
-	const height = 40
-	total := r.mistakesOverTime().running()
-	p := &plot{Columns: r.axis.n, Height: height, Layers: []layer{{"bad", total.area(s.mistakes, height)}}, Label: human.Count(total.max()) + " accepted"}
-	p.linearAxis(float64(s.mistakes), 1)
-	return track{Name: "False claims accepted", Note: "running total", Plot: p}
 }
 
 // trustTrack stacks the pairs at each level, given their changes, on an axis up to top.

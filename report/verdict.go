@@ -147,7 +147,12 @@ func (r *Run) lead() string {
 	if r.Verdict == vacuous && len(r.Untested) > 0 {
 		text += " Part of the scenario was not tested."
 	}
-	return text + " " + human.Plural(int64(len(r.mesh.Names)), "node", "nodes") + ", " + human.Plural(int64(len(r.mesh.Links)), "link", "links") + ", " + scale.Moment(r.reached()) + " of simulated time."
+	return text + " " + r.mesh.size() + ", " + scale.Moment(r.reached()) + " of simulated time."
+}
+
+// size counts the nodes and links in words.
+func (m *Mesh) size() string {
+	return human.Plural(int64(len(m.Names)), "node", "nodes") + ", " + human.Plural(int64(len(m.Links)), "link", "links")
 }
 
 // endedEarly reports whether a failure ended the run, possibly at time 0.
@@ -309,7 +314,7 @@ func (r *Run) moments() []happening {
 	}
 	for _, j := range r.Rejoins {
 		if j.At <= r.mesh.Duration {
-			all = append(all, r.happens(j.At, r.names([]sim.NodeID{j.First})[0]+" returns under the new id "+r.names([]sim.NodeID{j.New})[0]))
+			all = append(all, r.happens(j.At, r.mesh.Names[j.First]+" returns under the new id "+r.mesh.Names[j.New]))
 		}
 	}
 	for _, a := range r.Adversaries {
@@ -362,15 +367,11 @@ func (r *Run) linkSentence() string {
 		return "The network has no links."
 	}
 	text := "The busiest link is " + r.linkName(busiest[0]) + ", with " + human.Plural(r.links.all[busiest[0]].carried, "packet", "packets") + ". "
-	var lost int64
-	for _, l := range r.links.all {
-		lost += l.lost
-	}
 	switch {
 	case len(lossiest) > 0:
 		l := &r.links.all[lossiest[0]]
 		text += r.linkName(lossiest[0]) + " has the highest loss, " + percent(l.lost, l.offered)
-	case lost > 0:
+	case r.gone() > 0:
 		text += "No link has unusually high loss"
 	default:
 		text += "No packets were lost on links"

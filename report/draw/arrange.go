@@ -175,8 +175,6 @@ func scaleToFit(at []point, width, height float64) []point {
 	if len(at) < 2 {
 		scale = 1
 	}
-	for i := range at {
-		at[i] = point{(at[i].x - low.x) * scale, (at[i].y - low.y) * scale}
-	}
+	rescale(at, low, scale)
 	return at
 }

@@ -11,9 +11,9 @@ import (
 // same in both directions; otherwise each direction is an edge.
 func (p *Picture) DOT(w io.Writer) error {
 	out := bufio.NewWriter(w)
-	edges := p.edges()
+	links, directed := p.fileLinks()
 	kind, arrow := "graph", "--"
-	if !undirected(edges) {
+	if directed {
 		kind, arrow = "digraph", "->"
 	}
 	fmt.Fprintf(out, "%s %s {\n", kind, dotID(p.Title))
@@ -33,16 +33,8 @@ func (p *Picture) DOT(w io.Writer) error {
 		}
 		fmt.Fprintf(out, "  %s%s;\n", dotID(p.Nodes[i].ID), dotAttributes(properties))
 	}
-	link := func(l *Link) {
-		if l != nil {
-			fmt.Fprintf(out, "  %s %s %s%s;\n", dotID(p.Nodes[l.From].ID), arrow, dotID(p.Nodes[l.To].ID), dotAttributes(l.properties()))
-		}
-	}
-	for _, e := range edges {
-		link(e.forward)
-		if arrow == "->" {
-			link(e.backward)
-		}
+	for _, l := range links {
+		fmt.Fprintf(out, "  %s %s %s%s;\n", dotID(p.Nodes[l.From].ID), arrow, dotID(p.Nodes[l.To].ID), dotAttributes(l.properties()))
 	}
 	fmt.Fprintln(out, "}")
 	return out.Flush()

@@ -12,8 +12,7 @@ import (
 func (p *Picture) GraphML(w io.Writer) error {
 	g := xmlout.NewGraphML(w)
 	p.declareKeys(g)
-	edges := p.edges()
-	directed := !undirected(edges)
+	links, directed := p.fileLinks()
 	g.Graph(p.Title, directed)
 	data := func(properties []property) {
 		for _, a := range properties {
@@ -24,17 +23,9 @@ func (p *Picture) GraphML(w io.Writer) error {
 		g.Node(p.Nodes[i].ID)
 		data(p.properties(i))
 	}
-	link := func(l *Link) {
-		if l != nil {
-			g.Edge(p.Nodes[l.From].ID, p.Nodes[l.To].ID)
-			data(l.properties())
-		}
-	}
-	for _, e := range edges {
-		link(e.forward)
-		if directed {
-			link(e.backward)
-		}
+	for _, l := range links {
+		g.Edge(p.Nodes[l.From].ID, p.Nodes[l.To].ID)
+		data(l.properties())
 	}
 	return g.Close()
 }

@@ -97,11 +97,15 @@ func knownPlaces(nodes []Node) ([]point, bool) {
 	if span == 0 {
 		return points, len(nodes) <= 1
 	}
-	scale := 1.4 * math.Sqrt(float64(len(nodes))) / span
-	for i := range points {
-		points[i] = point{(points[i].x - low.x) * scale, (points[i].y - low.y) * scale}
-	}
+	rescale(points, low, 1.4*math.Sqrt(float64(len(nodes)))/span)
 	return points, true
+}
+
+// rescale makes a point the origin, and multiplies all distances from it.
+func rescale(points []point, origin point, factor float64) {
+	for i, p := range points {
+		points[i] = point{(p.x - origin.x) * factor, (p.y - origin.y) * factor}
+	}
 }
 
 // component returns the component of a node, breadth first.

@@ -143,10 +143,20 @@ func (l *Link) equal(other *Link) bool {
 	return sameLatency && sameMedium && l.Bandwidth == other.Bandwidth && l.Loss == other.Loss
 }
 
-// undirected reports whether every link is the same in both directions, so that the graph
-// needs no arrows.
-func undirected(edges []edge) bool {
-	return !slices.ContainsFunc(edges, func(e edge) bool { return !e.symmetric })
+// fileLinks returns the edges of a graph file. If every link is the same in both directions, the graph
+// needs no arrows and has only one of them.
+func (p *Picture) fileLinks() (links []*Link, directed bool) {
+	edges := p.edges()
+	directed = slices.ContainsFunc(edges, func(e edge) bool { return !e.symmetric })
+	for _, e := range edges {
+		if e.forward != nil {
+			links = append(links, e.forward)
+		}
+		if e.backward != nil && directed {
+			links = append(links, e.backward)
+		}
+	}
+	return links, directed
 }
 
 // down reports whether a fault cuts the edge in either direction.
@@ -155,12 +165,7 @@ func (e edge) down() bool {
 }
 
 // anyLink returns a direction of the edge that exists.
-func (e *edge) anyLink() *Link {
-	if e.forward != nil {
-		return e.forward
-	}
-	return e.backward
-}
+func (e *edge) anyLink() *Link { return cmp.Or(e.forward, e.backward) }
 
 // property is an attribute of a node or link in a file.
 type property struct{ name, kind, value string } // kind as in GraphML: string long double

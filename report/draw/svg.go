@@ -10,6 +10,7 @@ import (
 	"time"
 	"unicode/utf8"
 
+	"meshsim/internal/text/human"
 	"meshsim/internal/text/scale"
 	"meshsim/internal/text/xmlout"
 )
@@ -112,14 +113,13 @@ func (s *sheet) fit() {
 	if wide := (high.x - low.x) * zoom; wide > 0 && wide < minWidth-2*margin {
 		zoom *= min(3, (minWidth-2*margin)/wide)
 	}
-	if side := max(high.x-low.x, high.y-low.y); side*zoom > maxSide-2*margin {
+	side := max(high.x-low.x, high.y-low.y)
+	if side*zoom > maxSide-2*margin {
 		zoom = min(zoom, max(minEdge, (maxSide-2*margin)/side))
 	}
-	for i := range s.at {
-		s.at[i] = point{(s.at[i].x - low.x) * zoom, (s.at[i].y - low.y) * zoom}
-	}
-	if span := max(high.x-low.x, high.y-low.y); span > 0 {
-		s.metres = extent(s.picture.Nodes) / (span * zoom)
+	rescale(s.at, low, zoom)
+	if side > 0 {
+		s.metres = extent(s.picture.Nodes) / (side * zoom)
 	}
 	separate(s.at, gap)
 	low, high = bounds(s.at)
@@ -370,11 +370,7 @@ func (s *sheet) drawNodes() {
 		if n.Role != "" {
 			text += ", " + n.Role
 		}
-		links := "links"
-		if degree[i] == 1 {
-			links = "link"
-		}
-		text += fmt.Sprintf(", %s, %d %s", n.Kind, degree[i], links)
+		text += ", " + n.Kind + ", " + human.PlainPlural(degree[i], "link", "links")
 		fill, r := palette[n.Group%len(palette)], s.radius
 		switch ramp := s.picture.Ramp; {
 		case ramp != nil && n.Value != nil:

@@ -14,7 +14,7 @@ import (
 var csvFormat = Format{
 	Name: "csv", Doc: "a table as comma-separated text", Opens: "pandas, DuckDB, R, any spreadsheet", Endings: []string{".csv"}, Tables: true,
 	open: func(w io.Writer, r *Run) (encoder, error) {
-		return openTable(r, func(t *Table) (tableWriter, error) { return newCSV(w, t, r.Exact, "use --exact to turn this off"), nil })
+		return openTable(r, func(t *Table) tableWriter { return newCSV(w, t, r.Exact, "use --exact to turn this off") })
 	},
 }
 

@@ -17,7 +17,7 @@ import (
 var parquetFormat = Format{
 	Name: "parquet", Doc: "a table with typed columns", Opens: "DuckDB, pandas, Polars, Spark", Endings: []string{".parquet"}, Binary: true, Tables: true,
 	open: func(w io.Writer, r *Run) (encoder, error) {
-		return openTable(r, func(t *Table) (tableWriter, error) { return newParquet(w, t, r), nil })
+		return openTable(r, func(t *Table) tableWriter { return newParquet(w, t, r) })
 	},
 }
 

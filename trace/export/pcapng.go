@@ -74,9 +74,9 @@ func newPcapng(w io.Writer, r *Run) (encoder, error) {
 		p.epoch = h.Epoch.UnixNano()
 	}
 	p.begin(sectionHeader)
-	p.block = binary.LittleEndian.AppendUint32(p.block, 0x1a2b3c4d) // byte order
-	p.block = binary.LittleEndian.AppendUint32(p.block, 1)          // version 1.0
-	p.block = binary.LittleEndian.AppendUint64(p.block, 1<<64-1)    // length not known
+	p.add(0x1a2b3c4d)                                            // byte order
+	p.add(1)                                                     // version 1.0
+	p.block = binary.LittleEndian.AppendUint64(p.block, 1<<64-1) // length not known
 	p.option(optionAppl, fmt.Sprintf("meshsim %s (scenario %s, seed %d)", h.Meshsim, h.Scenario, h.Seed))
 	p.end()
 	p.interfaces(linkUpperPDU, "")
@@ -95,8 +95,8 @@ func newPcapng(w io.Writer, r *Run) (encoder, error) {
 func (p *pcapng) interfaces(linkType uint32, suffix string) {
 	for _, name := range p.names {
 		p.begin(interfaceBlock)
-		p.block = binary.LittleEndian.AppendUint32(p.block, linkType)
-		p.block = binary.LittleEndian.AppendUint32(p.block, 0) // packets are whole
+		p.add(linkType)
+		p.add(0) // packets are whole
 		p.option(optionName, name+suffix)
 		p.option(optionTimeUnit, "\x09")
 		p.end()
@@ -195,9 +195,7 @@ func (p *pcapng) packet(e *trace.Event, direction uint32, comment string) {
 func (p *pcapng) write(onInterface uint32, t clock.Time, data []byte, direction uint32, comment string) {
 	p.begin(enhancedPacket)
 	at := uint64(p.epoch) + uint64(t)
-	for _, v := range [...]uint32{onInterface, uint32(at >> 32), uint32(at), uint32(len(data)), uint32(len(data))} {
-		p.block = binary.LittleEndian.AppendUint32(p.block, v)
-	}
+	p.add(onInterface, uint32(at>>32), uint32(at), uint32(len(data)), uint32(len(data)))
 	p.block = padded(append(p.block, data...))
 	if comment != "" {
 		p.option(optionComment, comment)
@@ -229,8 +227,16 @@ func appendTag(b []byte, tag uint16, value string) []byte {
 func padded(b []byte) []byte { return append(b, "\x00\x00\x00"[:-len(b)&3]...) }
 
 func (p *pcapng) begin(kind uint32) {
-	p.block = binary.LittleEndian.AppendUint32(p.block[:0], kind)
-	p.block = binary.LittleEndian.AppendUint32(p.block, 0) // its length, when it is known
+	p.block = p.block[:0]
+	p.add(kind)
+	p.add(0) // its length, when it is known
+}
+
+// add appends fields of 32 bits to the block.
+func (p *pcapng) add(fields ...uint32) {
+	for _, v := range fields {
+		p.block = binary.LittleEndian.AppendUint32(p.block, v)
+	}
 }
 
 // option appends an option of a block, or a record of a name resolution.
@@ -243,10 +249,10 @@ func (p *pcapng) option(code uint16, value string) {
 
 // end ends the options, or records, and writes the block with its length at both ends.
 func (p *pcapng) end() {
-	p.block = binary.LittleEndian.AppendUint32(p.block, 0)
+	p.add(0)
 	length := uint32(len(p.block) + 4)
 	binary.LittleEndian.PutUint32(p.block[4:], length)
-	p.block = binary.LittleEndian.AppendUint32(p.block, length)
+	p.add(length)
 	_, _ = p.w.Write(p.block) // the writer remembers its error
 }
 

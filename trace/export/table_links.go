@@ -133,8 +133,13 @@ func (t *links) link(from, to sim.NodeID) *linkRow {
 
 func (t *links) finish() {
 	t.plans.settle(clock.Never)
-	byEnds := func(a, b [2]sim.NodeID) int { return cmp.Or(cmp.Compare(a[0], b[0]), cmp.Compare(a[1], b[1])) }
-	for _, key := range slices.SortedFunc(maps.Keys(t.all), byEnds) {
+	for _, key := range sortedEnds(t.all) {
 		writeRow(t.out, linkColumns, t.all[key])
 	}
+}
+
+// sortedEnds returns the pairs of nodes that have a row, in order.
+func sortedEnds[Row any](rows map[[2]sim.NodeID]Row) [][2]sim.NodeID {
+	byEnds := func(a, b [2]sim.NodeID) int { return cmp.Or(cmp.Compare(a[0], b[0]), cmp.Compare(a[1], b[1])) }
+	return slices.SortedFunc(maps.Keys(rows), byEnds)
 }

@@ -2,8 +2,6 @@ package export
 
 import (
 	"cmp"
-	"maps"
-	"slices"
 
 	"meshsim/clock"
 	"meshsim/sim"
@@ -126,7 +124,7 @@ func (t *sessions) writeOldest() {
 
 // down closes the sessions of a node that went down, of which no event tells.
 func (t *sessions) down(e *trace.Event) {
-	for _, key := range t.open() {
+	for _, key := range sortedEnds(t.current) {
 		if key[0] == e.Node {
 			t.current[key].closed, t.current[key].reason = e.T, e.Kind.String()
 			t.close(key)
@@ -134,13 +132,8 @@ func (t *sessions) down(e *trace.Event) {
 	}
 }
 
-func (t *sessions) open() [][2]sim.NodeID {
-	byEnds := func(a, b [2]sim.NodeID) int { return cmp.Or(cmp.Compare(a[0], b[0]), cmp.Compare(a[1], b[1])) }
-	return slices.SortedFunc(maps.Keys(t.current), byEnds)
-}
-
 func (t *sessions) finish() {
-	for _, key := range t.open() {
+	for _, key := range sortedEnds(t.current) {
 		t.close(key)
 	}
 	for len(t.closed) > 0 {

@@ -25,15 +25,12 @@ func (t *tabular) close() error {
 func (t *tabular) notes() []string { return t.out.notes() }
 
 // openTable begins the table that a run is exported as.
-func openTable(r *Run, begin func(*Table) (tableWriter, error)) (encoder, error) {
+func openTable(r *Run, begin func(*Table) tableWriter) (encoder, error) {
 	t, err := tableOf(r)
 	if err != nil {
 		return nil, err
 	}
-	out, err := begin(t)
-	if err != nil {
-		return nil, err
-	}
+	out := begin(t)
 	return &tabular{t.open(r, out), out}, nil
 }
 
