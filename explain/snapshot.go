@@ -17,15 +17,10 @@ type Before struct {
 	Nodes []world.State
 }
 
-// StateBefore is StateBeforeWith for a scenario without programs.
-func StateBefore(h trace.Header, event string) (*Before, error) {
-	return StateBeforeWith(scenarios.Options{}, h, event)
-}
-
-// StateBeforeWith runs the scenario of a trace up to one of its events, given as in a
+// StateBefore runs the scenario of a trace up to one of its events, given as in a
 // Difference, and returns the state of the nodes concerned. It returns nil for no
 // event, or one that concerns no node. Of the options, only Answers and Exec are used.
-func StateBeforeWith(o scenarios.Options, h trace.Header, event string) (*Before, error) {
+func StateBefore(o scenarios.Options, h trace.Header, event string) (*Before, error) {
 	var of struct {
 		Seq        uint64
 		Node, Peer string

@@ -4,6 +4,7 @@
 //	protocol/   facts on which nodes and observers must agree, such as message types and routing strategies
 //	text/       words for people: quantities, suggestions, shell quoting, terminal text
 //	diagnostic  the one type for errors, warnings and notes
+//	minheap     a priority queue
 //	outfile     writes files atomically
 //	usercode    tells users' code from built-in code
 //	testcache   tells Go's test cache what a test depends on

@@ -30,9 +30,9 @@ func (s *search) buildByHeap(t *tree, g *linkGraph) {
 		s.labels[i] = label{cost: math.MaxInt64}
 	}
 	s.labels[t.destination] = label{}
-	s.heap.push(labelled{label{}, t.destination})
+	s.heap.Push(labelled{label{}, t.destination})
 	for len(s.heap) > 0 {
-		v := s.heap.pop().node
+		v := s.heap.Pop().node
 		if t.entries[v].hops >= 0 {
 			continue // settled already, through a better label
 		}
@@ -55,7 +55,7 @@ func (s *search) relax(t *tree, g *linkGraph, v sim.NodeID) {
 		l := label{s.labels[v].cost + a.mean, s.labels[v].hops + 1}
 		if l.less(s.labels[a.node]) {
 			s.labels[a.node] = l
-			s.heap.push(labelled{l, a.node})
+			s.heap.Push(labelled{l, a.node})
 		}
 	}
 }
@@ -75,52 +75,10 @@ func (s *search) choose(t *tree, g *linkGraph, v sim.NodeID) sim.NodeID {
 	panic("netmodel: a node was reached without a link")
 }
 
-// labelHeap is a binary heap of labelled nodes, least label first. Its memory is reused
-// from tree to tree.
-type labelHeap []labelled
-
 type labelled struct {
 	label
 	node sim.NodeID
 }
 
-func (h *labelHeap) push(x labelled) {
-	*h = append(*h, x)
-	s := *h
-	i := len(s) - 1
-	for i > 0 {
-		parent := (i - 1) / 2
-		if !x.less(s[parent].label) {
-			break
-		}
-		s[i] = s[parent]
-		i = parent
-	}
-	s[i] = x
-}
-
-func (h *labelHeap) pop() labelled {
-	s := *h
-	top, x := s[0], s[len(s)-1]
-	s = s[:len(s)-1]
-	*h = s
-	i := 0
-	for {
-		child := 2*i + 1
-		if child >= len(s) {
-			break
-		}
-		if child+1 < len(s) && s[child+1].less(s[child].label) {
-			child++
-		}
-		if !s[child].less(x.label) {
-			break
-		}
-		s[i] = s[child]
-		i = child
-	}
-	if len(s) > 0 {
-		s[i] = x
-	}
-	return top
-}
+// Before puts the least label first.
+func (x labelled) Before(y labelled) bool { return x.less(y.label) }

@@ -4,6 +4,7 @@ import (
 	"math"
 	"time"
 
+	"meshsim/internal/minheap"
 	"meshsim/sim"
 )
 
@@ -19,7 +20,7 @@ type pathSearch struct {
 type halfSearch struct {
 	nodes   []searched
 	touched []sim.NodeID // nodes to reset
-	heap    labelHeap
+	heap    minheap.Heap[labelled]
 }
 
 type searched struct {
@@ -43,7 +44,7 @@ func (h *halfSearch) reach(v sim.NodeID, cost time.Duration) {
 	if n := &h.nodes[v]; !n.reached || cost < n.cost {
 		n.cost, n.reached = cost, true
 		h.touched = append(h.touched, v)
-		h.heap.push(labelled{label{cost: cost}, v})
+		h.heap.Push(labelled{label{cost: cost}, v})
 	}
 }
 
@@ -71,7 +72,7 @@ func (s *pathSearch) find(g *linkGraph, from, to sim.NodeID, hop func(node, next
 
 // settle follows the links of the nearest node of one half.
 func (s *pathSearch) settle(h, other *halfSearch, links *adjacency) {
-	v := h.heap.pop()
+	v := h.heap.Pop()
 	if h.nodes[v.node].final {
 		return
 	}

@@ -4,6 +4,7 @@ import (
 	"math"
 	"time"
 
+	"meshsim/internal/minheap"
 	"meshsim/sim"
 )
 
@@ -27,7 +28,7 @@ type entry struct {
 // search computes trees. Its memory is reused from tree to tree.
 type search struct {
 	labels []label
-	heap   labelHeap
+	heap   minheap.Heap[labelled]
 	rings  [][]sim.NodeID // nodes to look at, by ring
 	lost   []sim.NodeID   // see cutOff
 

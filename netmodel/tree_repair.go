@@ -51,7 +51,7 @@ func (s *search) repair(t *tree, g *linkGraph, changed []changedLink) []earlierE
 		}
 	}
 	for len(s.heap) > 0 {
-		v := s.heap.pop()
+		v := s.heap.Pop()
 		if v.cost > t.entries[v.node].cost {
 			continue // it has got a better path since
 		}
@@ -103,6 +103,6 @@ func (s *search) offer(t *tree, g *linkGraph, v, next sim.NodeID, mean time.Dura
 	path := entry{rest.cost + mean, rest.hops + 1, next}
 	if rest.hops >= 0 && (e.hops < 0 || path.cost < e.cost || path.cost == e.cost && path != *e && !g.prefers(v, e.next, next)) {
 		s.set(t, v, path)
-		s.heap.push(labelled{label{cost: path.cost}, v})
+		s.heap.Push(labelled{label{cost: path.cost}, v})
 	}
 }

@@ -2,11 +2,11 @@ package earliest
 
 import (
 	"cmp"
-	"container/heap"
 	"math"
 	"slices"
 
 	"meshsim/clock"
+	"meshsim/internal/minheap"
 	"meshsim/sim"
 )
 
@@ -88,7 +88,7 @@ func (p *Plan) Find(q Query) (Path, bool) {
 		p.extend(&q, label{at: q.departure(link), cost: cost{first: int32(i)}}, link)
 	}
 	for len(p.queue) > 0 {
-		l := heap.Pop(&p.queue).(label)
+		l := p.queue.Pop()
 		if l.node == q.To {
 			first := firsts[l.cost.first]
 			contact, sent, _ := first.cross(&q, q.departure(first))
@@ -121,10 +121,10 @@ func (p *Plan) extend(q *Query, l label, link *Link) {
 	case l.at >= n.soonest.at && l.cost.compare(n.soonest.cost) >= 0:
 	case q.Avoid != nil && q.Avoid(l.node):
 	default:
-		if l.before(n.soonest) {
+		if l.Before(n.soonest) {
 			n.soonest = l
 		}
-		heap.Push(&p.queue, l)
+		p.queue.Push(l)
 	}
 }
 
@@ -135,34 +135,24 @@ func (p *Plan) LastDepartures(to sim.NodeID, deadline clock.Time) []clock.Time {
 	last[to] = deadline
 	// Times are negated in the queue, so that the latest comes first.
 	for p.queue = append(p.queue[:0], label{at: -deadline, node: to}); len(p.queue) > 0; {
-		l := heap.Pop(&p.queue).(label)
+		l := p.queue.Pop()
 		if -l.at < last[l.node] {
 			continue
 		}
 		for _, link := range p.in[l.node] {
 			if t, ok := link.lastDeparture(last[l.node] - clock.Time(link.Latency)); ok && t > last[link.From] {
 				last[link.From] = t
-				heap.Push(&p.queue, label{at: -t, node: link.From})
+				p.queue.Push(label{at: -t, node: link.From})
 			}
 		}
 	}
 	return last
 }
 
-func (l label) before(m label) bool {
+// Before orders labels by time, and then by cost.
+func (l label) Before(m label) bool {
 	return l.at < m.at || l.at == m.at && l.cost.compare(m.cost) < 0
 }
 
 // queue is a heap with the earliest label on top.
-type queue []label
-
-func (q queue) Len() int           { return len(q) }
-func (q queue) Less(i, j int) bool { return q[i].before(q[j]) }
-func (q queue) Swap(i, j int)      { q[i], q[j] = q[j], q[i] }
-func (q *queue) Push(l any)        { *q = append(*q, l.(label)) }
-
-func (q *queue) Pop() any {
-	last := (*q)[len(*q)-1]
-	*q = (*q)[:len(*q)-1]
-	return last
-}
+type queue = minheap.Heap[label]

@@ -37,6 +37,19 @@ func (t *Table) lacksCoordinates() bool {
 	return t.Header != nil && max(t.Places[eastColumn], t.Places[northColumn]) < 0
 }
 
+// takeMemberHeader makes the first row the header if it has neither a number nor a linked node, as in Member,Org.
+func (r *sheetReader) takeMemberHeader() {
+	isData := func(cell string) bool {
+		id, _ := NodeID(cell)
+		return r.rules.Linked[id] || IsQuantity(cell)
+	}
+	if first := r.firstRows(1); len(first) > 0 && !slices.ContainsFunc(first[0].Cells, isData) {
+		r.Header, r.from, r.Notes = first[0].Cells, first[0].Line+1, nil
+		r.width = len(r.Header)
+		r.Places, _ = places(r.Columns, r.Header, &r.rules.Assume)
+	}
+}
+
 // chooseMemberNames takes the ids from the column that names the most linked nodes, whatever its header.
 // A column such as Site is a label only if it tells the nodes apart.
 func (r *sheetReader) chooseMemberNames() {

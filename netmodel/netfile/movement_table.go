@@ -140,6 +140,9 @@ func (r *sheetReader) findHeader(s sheet, moving bool) {
 	} else if earth.covers(r.Table) { // a projection may stretch distances
 		r.preferDegrees(earth)
 	}
+	if r.Header == nil && r.rules.AllowsUnplaced {
+		r.takeMemberHeader()
+	}
 	switch {
 	case r.hasCoordinates(), r.rules.AllowsUnplaced && r.lacksCoordinates():
 		r.Problem = nil

@@ -31,6 +31,7 @@ func (r *sheetReader) chooseNames(tracks bool) {
 	switch {
 	case tracks && (r.source == nil || len(columns) > 1):
 		r.id = r.trackNames(columns)
+	case len(columns) == 0 && r.lacksCoordinates(): // see chooseMemberNames
 	case len(columns) == 0:
 		r.noteHeader("no_names", "has no column of names, such as name or id; numbering the nodes")
 	case len(columns) == 1:

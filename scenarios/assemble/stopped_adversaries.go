@@ -14,7 +14,8 @@ import (
 )
 
 // stoppedAdversaries returns those that the failure of [each_failure] crashes, or cuts off from all honest nodes,
-// and that can then act only by lying. Only the run shows whether they do; see observe.MetricsConfig.Stopped.
+// and that can then act only by lying. It sets their CutOff. Only the run shows whether they lie at other times;
+// see observe.MetricsConfig.Stopped.
 func (b *Builder) stoppedAdversaries(liars []observe.Liar, graph func() *forwarding.Graph) (stopped []sim.NodeID) {
 	s := b.Scenario
 	isOfEachFailure := s.Origin().EachFailure != nil || s.Record != nil && s.Record.EachFailure != ""
@@ -43,9 +44,10 @@ func (b *Builder) stoppedAdversaries(liars []observe.Liar, graph func() *forward
 		outlasts := ends != clock.Never && (a.Ends() == 0 || clock.Time(a.Ends()) > ends)
 		return ExposedBy(a.Behaviour) == "" && (clock.Time(a.Begins()) < begins || outlasts)
 	}
-	for _, l := range liars {
+	for i, l := range liars {
 		if !slices.ContainsFunc(b.behaviour[l.Node], mayActUnseen) && !b.reachesHonestNode(l.Node, graph(), isCut) {
 			stopped = append(stopped, l.Node)
+			liars[i].CutOff = [2]clock.Time{begins, ends}
 		}
 	}
 	return stopped

@@ -2,7 +2,6 @@ package campaign
 
 import (
 	"slices"
-	"time"
 
 	"meshsim/fuzz/nemesis"
 	"meshsim/fuzz/oracle"
@@ -19,8 +18,8 @@ import (
 const maxRouteCuts = 4
 
 var (
-	routeCut       = &schedule{name: permanentCuts, bare: true}
-	undisturbedCut = &schedule{name: permanentCuts, bare: true, lossy: true} // its scenario lacks the checks of losses
+	routeCut       = &schedule{bare: true}
+	undisturbedCut = &schedule{bare: true, lossy: true} // its scenario lacks the checks of losses
 )
 
 // timeFailovers ends a seed. It cuts a route of each subject whose failover has a limit.
@@ -128,7 +127,6 @@ func (h *faultSearch) cutRoutes(how *schedule, tries int, timed failovers) error
 
 // surveyRoutes runs the scenario without generated faults, since those move routes. The result is nil after a panic.
 func (h *faultSearch) surveyRoutes() (*nemesis.Routes, *scenarios.Result, error) {
-	defer func(start time.Time) { h.result.spent[permanentCuts] += time.Since(start) }(time.Now())
 	routes := h.generator.NewRoutes()
 	survey := func(s *schema.Scenario, o scenarios.Options) (*scenarios.Result, error) {
 		o.Sinks = append(slices.Clip(o.Sinks), routes)

@@ -40,7 +40,7 @@ func TestTheDiagnosisIsTheSameWithAnyNumberOfWorkers(t *testing.T) {
 duration = "30s"
 topology = { kind = "ring", nodes = 8 }
 routing = { strategy = "link_state", max_hops = 8 }
-traffic = [{ arrivals = "periodic", interval = "40ms", start = "2s" }]
+traffic = [{ arrivals = "periodic", interval = "15ms", start = "2s" }]
 fault = [{ name = "cut", kind = "crash", nodes = "n2", at = "5s" }]
 expect = [{ within = "routing.converged", after = "cut", limit = "12s" }]`), "test.toml", scenarios.WithSet("routing.dead_interval=20s"))
 	require.NoError(t, err)

@@ -26,16 +26,11 @@ import (
 // their files.
 var ImportFormats = netfile.FormatNames()
 
-// Import reads a network file, its format told by its extension, and makes a
-// scenario of it that runs alone: nodes and links inside, a little traffic that
-// can arrive, and an expectation that holds. Its comment says what was imported,
-// dropped and assumed. fsys nil means Disk. Options are applied to the scenario;
-// whether links may have a latency of 0 holds for the file too. The error is Errors.
-func Import(fsys fs.FS, name string, options ...schema.Option) (*schema.Scenario, error) {
-	return ImportFiles(fsys, []string{name}, options...)
-}
-
-// ImportFiles is Import for a network in several files: links and sites, or tracks with sites and an activity file.
+// ImportFiles reads a network from one or several files: links and sites, or tracks with sites and an activity file.
+// Their extensions tell their formats. It makes a scenario that runs alone: nodes and links inside, a little traffic
+// that can arrive, and an expectation that holds. Its comment says what was imported, dropped and assumed.
+// fsys nil means Disk. Options are applied to the scenario; whether links may have a latency of 0 holds for the file too.
+// The error is Errors.
 func ImportFiles(fsys fs.FS, names []string, options ...schema.Option) (*schema.Scenario, error) {
 	if fsys == nil {
 		fsys = schema.Disk

@@ -20,7 +20,7 @@ import (
 )
 
 func importOf(name, text string, options ...schema.Option) (*schema.Scenario, error) {
-	return edit.Import(fstest.MapFS{name: {Data: []byte(text)}}, name, options...)
+	return edit.ImportFiles(fstest.MapFS{name: {Data: []byte(text)}}, []string{name}, options...)
 }
 
 // What stands in a file that is no network, or not quite, is told so that its user

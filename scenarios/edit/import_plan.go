@@ -1,12 +1,12 @@
 package edit
 
 import (
-	"container/heap"
 	"fmt"
 	"slices"
 	"strings"
 	"time"
 
+	"meshsim/internal/minheap"
 	"meshsim/scenarios/effective"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
@@ -235,9 +235,9 @@ type route struct {
 func (i *importer) routes(source int, out [][]int) []route {
 	best := make([]route, len(i.IDs))
 	best[source].known = true
-	queue := &routeQueue{{0, source}}
-	for queue.Len() > 0 {
-		at := heap.Pop(queue).(routeEntry).node
+	queue := minheap.Heap[routeEntry]{{0, source}}
+	for len(queue) > 0 {
+		at := queue.Pop().node
 		if best[at].done {
 			continue
 		}
@@ -249,7 +249,7 @@ func (i *importer) routes(source int, out [][]int) []route {
 			case to.done:
 			case !to.known || mean < to.mean:
 				*to = route{mean: mean, latest: latest, hops: best[at].hops + 1, known: true}
-				heap.Push(queue, routeEntry{mean, d.Ends[1]})
+				queue.Push(routeEntry{mean, d.Ends[1]})
 			case mean == to.mean:
 				to.hops, to.latest = max(to.hops, best[at].hops+1), max(to.latest, latest)
 			}
@@ -269,14 +269,4 @@ type routeEntry struct {
 	node int
 }
 
-type routeQueue []routeEntry
-
-func (q routeQueue) Len() int           { return len(q) }
-func (q routeQueue) Less(a, b int) bool { return q[a].mean < q[b].mean }
-func (q routeQueue) Swap(a, b int)      { q[a], q[b] = q[b], q[a] }
-func (q *routeQueue) Push(e any)        { *q = append(*q, e.(routeEntry)) }
-func (q *routeQueue) Pop() any {
-	last := (*q)[len(*q)-1]
-	*q = (*q)[:len(*q)-1]
-	return last
-}
+func (e routeEntry) Before(other routeEntry) bool { return e.mean < other.mean }

@@ -21,7 +21,7 @@ import (
 )
 
 func importText(t require.TestingT, name, text string) *schema.Scenario {
-	s, err := edit.Import(fstest.MapFS{name: {Data: []byte(text)}}, name)
+	s, err := edit.ImportFiles(fstest.MapFS{name: {Data: []byte(text)}}, []string{name})
 	require.NoError(t, err)
 	return s
 }
@@ -135,7 +135,7 @@ func TestImportErrors(t *testing.T) {
 		"a.gml": "a.gml:2: node[0].id: is missing from the node; allowed: a node id",
 		"a.csv": "a.csv:1: has no nodes; allowed: at least one",
 	} {
-		s, err := edit.Import(files, name)
+		s, err := edit.ImportFiles(files, []string{name})
 		assert.Nil(t, s)
 		assert.EqualError(t, err, want)
 	}

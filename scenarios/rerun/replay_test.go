@@ -175,7 +175,7 @@ func TestTracesAreCompared(t *testing.T) {
 
 	out := compare(a, b)
 	require.False(t, out.Same)
-	before, err := explain.StateBefore(reader(t, a).Header(), out.FirstDifference.A)
+	before, err := explain.StateBefore(scenarios.Options{}, reader(t, a).Header(), out.FirstDifference.A)
 	require.NoError(t, err)
 	require.NotNil(t, before)
 	assert.Equal(t, out.FirstDifference.Seq, before.Seq)
@@ -197,7 +197,7 @@ func TestStateBefore(t *testing.T) {
 	header := reader(t, lines).Header()
 	for i, line := range lines {
 		if strings.Contains(line, `"event_type":"link_down"`) && strings.Contains(line, `"node":"n2"`) {
-			before, err := explain.StateBefore(header, strings.TrimSpace(line))
+			before, err := explain.StateBefore(scenarios.Options{}, header, strings.TrimSpace(line))
 			require.NoError(t, err)
 			require.Len(t, before.Nodes, 2)
 			assert.Equal(t, "n2", before.Nodes[0].ID)
@@ -208,11 +208,11 @@ func TestStateBefore(t *testing.T) {
 		require.Less(t, i, len(lines)-1, "no link goes down")
 	}
 	for _, nothing := range []string{"", `{"seq":3}`, `{"seq":99999999,"node":"n1"}`} {
-		before, err := explain.StateBefore(header, nothing)
+		before, err := explain.StateBefore(scenarios.Options{}, header, nothing)
 		require.NoError(t, err)
 		assert.Nil(t, before)
 	}
 	header.Engine = 99
-	_, err := explain.StateBefore(header, `{"seq":3,"node":"n1"}`)
+	_, err := explain.StateBefore(scenarios.Options{}, header, `{"seq":3,"node":"n1"}`)
 	assert.Equal(t, rerun.EngineError{Recorded: 99}, err)
 }

@@ -157,7 +157,7 @@ func TestRocketfuelLatencies(t *testing.T) {
 			assert.Equal(t, schema.Constant(c.back*time.Millisecond), m.Link(1, 0).Latency, c.name)
 		}
 	}
-	s, err := edit.Import(fstest.MapFS{"latencies.txt": {Data: []byte(text)}}, "latencies.txt")
+	s, err := edit.ImportFiles(fstest.MapFS{"latencies.txt": {Data: []byte(text)}}, []string{"latencies.txt"})
 	require.NoError(t, err)
 	assert.Contains(t, string(s.TOML()), `latency = "4ms"`)
 }

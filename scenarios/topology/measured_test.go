@@ -61,7 +61,7 @@ func TestTunnelsAndCables(t *testing.T) {
 	require.Equal(t, []string{"p->q", "p->s", "q->p", "s->p"}, wires(s))
 	require.NotContains(t, scenariotest.Warnings(s), "tunnels")
 
-	imported, err := edit.Import(scenariotest.Files("map.csv", links), "map.csv", scenarios.WithSet("radio.preset=wifi"))
+	imported, err := edit.ImportFiles(scenariotest.Files("map.csv", links), []string{"map.csv"}, scenarios.WithSet("radio.preset=wifi"))
 	require.NoError(t, err)
 	require.Equal(t, wires(s), wires(imported))
 

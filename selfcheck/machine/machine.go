@@ -1,11 +1,11 @@
 package machine
 
 import (
-	"container/heap"
 	"slices"
 
 	"meshsim/clock"
 	"meshsim/fuzz/oracle/record"
+	"meshsim/internal/minheap"
 	"meshsim/mesh"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
@@ -18,9 +18,9 @@ type Machine struct {
 	current   *trace.Event
 	now       clock.Time
 	tables    []interface{ restart(*trace.Event) }
-	deadlines agenda
-	set       int                // number of deadlines so far
-	crashes   map[sim.NodeID]int // so far
+	deadlines minheap.Heap[*pending] // cancelled ones stay until they reach the top
+	set       int                    // number of deadlines so far
+	crashes   map[sim.NodeID]int     // so far
 	abandoned []sim.NodeID
 
 	meetings []meeting // those that are still to come
@@ -82,7 +82,7 @@ func (m *Machine) Now() clock.Time { return m.now }
 // advance handles the deadlines before t. One at exactly t can still be met.
 func (m *Machine) advance(t clock.Time) *record.Finding {
 	for len(m.deadlines) > 0 && m.deadlines[0].Latest < t {
-		p := heap.Pop(&m.deadlines).(*pending)
+		p := m.deadlines.Pop()
 		if !p.live() || m.starved(p) {
 			continue
 		}

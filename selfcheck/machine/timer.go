@@ -2,7 +2,6 @@ package machine
 
 import (
 	"cmp"
-	"container/heap"
 	"fmt"
 
 	"meshsim/clock"
@@ -49,7 +48,7 @@ func (s *State) Expect(t *Timer, d Deadline) {
 		d.Latest = m.run.Unpaused(s.node, c.After(m.now, d.Latest.Sub(m.now)))
 	}
 	t.p = &pending{Deadline: d, state: s, since: m.current, number: m.set, resets: s.resets, crashes: m.crashes[s.node]}
-	heap.Push(&m.deadlines, t.p)
+	m.deadlines.Push(t.p)
 }
 
 // Cancel removes the deadline, if there is one.
@@ -97,20 +96,7 @@ func (p *pending) window() string {
 	return fmt.Sprintf("between %v and %v", p.Earliest, p.Latest)
 }
 
-// agenda is a heap of deadlines, the earliest first. Cancelled ones stay until they reach the top.
-type agenda []*pending
-
-func (a agenda) Len() int      { return len(a) }
-func (a agenda) Swap(i, j int) { a[i], a[j] = a[j], a[i] }
-func (a *agenda) Push(p any)   { *a = append(*a, p.(*pending)) }
-
-func (a agenda) Less(i, j int) bool {
-	return cmp.Or(cmp.Compare(a[i].Latest, a[j].Latest), a[i].number-a[j].number) < 0
-}
-
-func (a *agenda) Pop() any {
-	last := len(*a) - 1
-	p := (*a)[last]
-	*a = (*a)[:last]
-	return p
+// Before puts the earliest deadline first.
+func (p *pending) Before(q *pending) bool {
+	return cmp.Or(cmp.Compare(p.Latest, q.Latest), p.number-q.number) < 0
 }

@@ -47,7 +47,7 @@ func TestCommandsSeeTheSameNetwork(t *testing.T) {
 			name := "net." + format.extension
 			text := f.String()
 			want, _ := f.readBack()
-			imported, importErr := edit.Import(scenariotest.Files(name, text), name)
+			imported, importErr := edit.ImportFiles(scenariotest.Files(name, text), []string{name})
 			topology := fmt.Sprintf(`topology = { kind = "file", path = %q }`, name)
 			run, runErr := scenariotest.Parse(topology, name, text)
 			if want == nil {

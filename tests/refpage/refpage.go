@@ -236,7 +236,7 @@ func writeKey(b *strings.Builder, f *schema.Field, current any) {
 	switch {
 	case f.Required:
 		standard = "required"
-	case strings.Contains(f.Doc, "; the default is "):
+	case strings.Contains(f.Doc, "; otherwise it is "):
 		standard = "varies"
 	case current != nil:
 		standard = "`" + schema.FormatValue(reflect.ValueOf(current)) + "`"

@@ -67,7 +67,7 @@ func NewPeers(cfg MetricsConfig) *Peers {
 	}
 	for _, l := range cfg.Liars {
 		if l.Exposable {
-			p.liars[l.Node] = &liar{start: l.Start, during: l.During, lied: clock.Never}
+			p.liars[l.Node] = &liar{Liar: l, lied: clock.Never}
 		}
 	}
 	for i, anchors := range cfg.Anchors {

@@ -14,14 +14,21 @@ type Liar struct {
 
 	// During has the times at which the liar is active. If it is nil, any time from Start on counts.
 	During interface{ Contains(clock.Time) bool }
+
+	// CutOff has the times from and until which its statements can't reach an honest node, and don't count.
+	CutOff [2]clock.Time
+}
+
+func (l *Liar) mayLieAt(t clock.Time) bool {
+	isCutOff := l.CutOff[0] <= t && t < l.CutOff[1]
+	return t >= l.Start && !isCutOff && (l.During == nil || l.During.Contains(t))
 }
 
 // liar is the state of an exposable liar. Events don't show what a message says, so its first
-// statement from start on stands for its first lie. That can only overstate times of distrust.
+// statement from Start on stands for its first lie. That can only overstate times of distrust.
 type liar struct {
-	start  clock.Time
-	during interface{ Contains(clock.Time) bool } // see Liar
-	lied   clock.Time                             // time of that statement; clock.Never: there was none
+	Liar
+	lied clock.Time // time of that statement; clock.Never: there was none
 }
 
 // OnStatement notes that a node sent a message that can contain a lie.
@@ -29,7 +36,7 @@ func (p *Peers) OnStatement(node sim.NodeID, t clock.Time) {
 	if !p.dishonest[node] {
 		return
 	}
-	if l := p.liars[node]; l != nil && l.lied == clock.Never && t >= l.start && (l.during == nil || l.during.Contains(t)) {
+	if l := p.liars[node]; l != nil && l.lied == clock.Never && l.mayLieAt(t) {
 		p.countOpinionsOf(node, -1)
 		l.lied = t
 		p.countOpinionsOf(node, +1)

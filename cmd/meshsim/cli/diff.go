@@ -121,7 +121,7 @@ func (a *app) stateBefore(path string, h trace.Header, event string) (*explain.B
 		}
 	}
 	if err != nil || path == "-" {
-		return explain.StateBeforeWith(a.repeating(h.Code, scenarios.Options{}), h, event)
+		return explain.StateBefore(a.repeating(h.Code, scenarios.Options{}), h, event)
 	}
 	f, err := os.Open(path)
 	if err != nil {
@@ -136,7 +136,7 @@ func (a *app) stateBefore(path string, h trace.Header, event string) (*explain.B
 	if o.Answers, err = explain.Answers(s, r); err != nil {
 		return nil, err
 	}
-	return explain.StateBeforeWith(o, h, event)
+	return explain.StateBefore(o, h, event)
 }
 
 // confirmTrace returns an error unless the current code repeats the run of a trace.

@@ -51,7 +51,7 @@ func TestFailuresAndFuzzingSelectNodes(t *testing.T) {
 	enterJobs(t)
 	const east = `{where={Site="east"}}`
 	assert.Contains(t, job(t, exitPassed, `run members.toml --set each_failure={at="10s",links=[],nodes=`+east+`}`), "2 nodes")
-	job(t, exitPassed, `scenario validate members.toml --set each_failure={at="10s",may_cut_off=`+east+`}`)
+	job(t, exitPassed, `scenario validate members.toml --set each_failure={at="10s",may_cut_off=`+east+`} --set expect[0].at_end=routing.reachability==1`)
 	job(t, exitPassed, `scenario validate members.toml --set fuzz.spare=`+east)
 }
 
@@ -65,8 +65,8 @@ func TestOddCellsOfMembersAreNotLost(t *testing.T) {
 	assert.Contains(t, meshsim("scenario", "validate", "members.toml").stderr, `has no "Org" for 1 node, which no value selects: a2`)
 	edit("east", "NA")
 	job(t, exitPassed, `scenario validate members.toml --deny-warnings --set fuzz.spare={where={Site="NA"}}`)
-	edit("Site", "presense")
-	assert.Contains(t, meshsim("scenario", "validate", "members.toml").stderr, "unknown node attribute: presense")
+	edit("Site", "downlnk")
+	assert.Contains(t, meshsim("scenario", "validate", "members.toml").stderr, "unknown node attribute: downlnk")
 	edit("Site", "Role")
 	assert.Contains(t, meshsim("scenario", "validate", "members.toml").stderr, `assume "Role=comment"`)
 }
@@ -131,7 +131,8 @@ func TestAFactorScalesBandwidth(t *testing.T) {
 	const run = "run members.toml --set links=[{where={},bandwidth=%q}]"
 	assert.Equal(t, digestIn(t, job(t, exitPassed, fmt.Sprintf(run, "1Mbit/s"))), digestIn(t, job(t, exitPassed, fmt.Sprintf(run, "0.1x"))))
 	require.NoError(t, os.WriteFile("members-links.csv", []byte("from,to\na1,a2\na2,b1\nb1,b2\nb2,c1\nc1,c2\nc2,a1\n"), 0o666))
-	assert.Contains(t, job(t, exitBadInput, `run members.toml --set adversary=[] --set expect=[] --set links=[{where={},bandwidth="0.1x"}]`), "a limited bandwidth to multiply")
+	require.NoError(t, os.WriteFile("members.toml", []byte(read(t, "members.toml")+`links = [{ where = {}, bandwidth = "0.1x" }]`), 0o666))
+	assert.Contains(t, job(t, exitVacuous, "run members.toml"), "a limited bandwidth to multiply")
 }
 
 // The settings are those of the guide's tables.
