@@ -10,22 +10,19 @@ import (
 	"meshsim/scenarios/world"
 	"meshsim/sim"
 	"meshsim/trace/observe"
-	"meshsim/verdict/outage"
 )
 
-// stoppedAdversaries returns those that the failure of [each_failure] crashes, or cuts off from all honest nodes,
-// and that can then act only by lying. It sets their CutOff. Only the run shows whether they lie at other times;
-// see observe.MetricsConfig.Stopped.
+// stoppedAdversaries returns those that a fault with StopsAdversaries crashes, or cuts off from all honest nodes, and
+// that can act only by lying. The run shows whether they do; see observe.MetricsConfig.Stopped.
+// If the fault is permanent, it also sets their CutOffAt.
 func (b *Builder) stoppedAdversaries(liars []observe.Liar, graph func() *forwarding.Graph) (stopped []sim.NodeID) {
-	s := b.Scenario
-	isOfEachFailure := s.Origin().EachFailure != nil || s.Record != nil && s.Record.EachFailure != ""
-	if len(liars) == 0 || !isOfEachFailure || b.Options.WithoutFaults {
+	if len(liars) == 0 || b.Options.WithoutFaults {
 		return nil
 	}
 	begins, ends := clock.Never, clock.Never
 	isCut := map[netmodel.Ends]bool{}
 	for _, f := range b.Faults {
-		if !outage.IsFailureFault(f.Name) {
+		if !slices.ContainsFunc(b.Scenario.Faults, func(g schema.Fault) bool { return g.StopsAdversaries && g.Name == f.Name }) {
 			continue
 		}
 		for _, o := range f.Outages {
@@ -47,7 +44,9 @@ func (b *Builder) stoppedAdversaries(liars []observe.Liar, graph func() *forward
 	for i, l := range liars {
 		if !slices.ContainsFunc(b.behaviour[l.Node], mayActUnseen) && !b.reachesHonestNode(l.Node, graph(), isCut) {
 			stopped = append(stopped, l.Node)
-			liars[i].CutOff = [2]clock.Time{begins, ends}
+			if ends == clock.Never { // after a repair, a session or store may deliver the lie
+				liars[i].CutOffAt = &begins
+			}
 		}
 	}
 	return stopped

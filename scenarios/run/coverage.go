@@ -23,6 +23,8 @@ func (r *execution) judgeCoverage(res *Result) {
 	isSelectedFailure := func() bool { return origin.EachFailure != nil && len(r.Mesh.SelectedFailures(origin.EachFailure)) == 1 }
 	hasGeneratedFaults := origin.WrittenFaults != nil && len(r.Scenario.Faults) > len(origin.WrittenFaults)
 	hasActed := func(fault string) bool { return slices.Contains(res.Acted, idlePrefix+fault) }
+	stopped := len(r.config.Metrics.Stopped)
+	stopsAllAdversaries := stopped > 0 && stopped == len(r.config.Dishonest)
 	var vouching, ending []string
 	for _, e := range res.Expectations {
 		if c := e.Coverage; c != nil {
@@ -42,7 +44,7 @@ func (r *execution) judgeCoverage(res *Result) {
 			res.Acted = append(res.Acted, name)
 			continue
 		}
-		if e.NeedsAdversary && e.Verdict == expect.Vacuous && r.hasNoAdversaryLeft() {
+		if e.NeedsAdversary && e.Verdict == expect.Vacuous && stopsAllAdversaries {
 			const why = "the failure stops every adversary before it acts"
 			res.Expectations[i].Verdict, res.Expectations[i].Note = expect.Passed, "not tested, since "+why
 			what := fmt.Sprintf("the expectation %q was not tested", e.Name)
@@ -73,8 +75,6 @@ func (r *execution) judgeCoverage(res *Result) {
 		}
 	}
 }
-
-func (r *execution) hasNoAdversaryLeft() bool { return r.world.Metrics().Peers().HasNoAttackerLeft() }
 
 // faultsThatMustHit returns the faults of which one must hit. A permanent failure is what tests a failover, so a short
 // fault can't make up for its miss. One that is among ending leaves nothing to fail over.

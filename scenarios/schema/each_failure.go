@@ -95,6 +95,7 @@ func (s *Scenario) WithFailure(faults ...Fault) *Scenario {
 	failure := slices.Clone(faults)
 	for i := range failure {
 		failure[i].Name = outage.FailureFaultName(i)
+		failure[i].StopsAdversaries = len(s.Adversaries) > 0
 	}
 	one.Faults = slices.Concat(s.Faults, failure)
 	one.AllowWarnings = append(slices.Clip(s.AllowWarnings), s.EachFailure.acceptedCuts()...)

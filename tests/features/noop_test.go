@@ -229,6 +229,7 @@ var noNoop = map[string]string{
 	"topology.links.from_map":       "changes verdicts only; see missing_latency_test.go in package cli",
 	"mesh.max_in_flight":            "limits only custom code; see the tests of storms",
 	"routing.local_state":           "only for custom code; see local_state_test.go in scenarios/run",
+	"fault.stops_adversaries":       "changes only the metrics; see jobs_members_test.go in cmd/meshsim/cli",
 	"fault.repaired":                "changes only the deadlines; see jobs_maps_test.go in cmd/meshsim/cli",
 	"fault.parallel=failed":         takeoversAreTested,
 	"fault.parallel=backup":         takeoversAreTested,

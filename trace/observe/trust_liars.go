@@ -15,12 +15,12 @@ type Liar struct {
 	// During has the times at which the liar is active. If it is nil, any time from Start on counts.
 	During interface{ Contains(clock.Time) bool }
 
-	// CutOff has the times from and until which its statements can't reach an honest node, and don't count.
-	CutOff [2]clock.Time
+	// CutOffAt is the time from which its statements never reach an honest node, and don't count. It may be nil.
+	CutOffAt *clock.Time
 }
 
 func (l *Liar) mayLieAt(t clock.Time) bool {
-	isCutOff := l.CutOff[0] <= t && t < l.CutOff[1]
+	isCutOff := l.CutOffAt != nil && t >= *l.CutOffAt
 	return t >= l.Start && !isCutOff && (l.During == nil || l.During.Contains(t))
 }
 

@@ -438,7 +438,7 @@ func (x *expectation) vacuous(t clock.Time, why string) {
 }
 
 func (x *expectation) fail(s *Set, t clock.Time) {
-	if s.HasNoAdversaryLeft != nil && s.HasNoAdversaryLeft() && x.cond.readsOnly((*name).needsAdversary) {
+	if s.HasNoAdversaryLeft != nil && s.HasNoAdversaryLeft() && x.cond.readsOnly((*name).measuresDetection) {
 		x.vacuous(t, "no adversary has acted")
 		return
 	}

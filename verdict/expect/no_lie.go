@@ -25,10 +25,15 @@ func (n *name) awaitsLie() bool {
 }
 
 func (n *name) needsAdversary() bool {
+	return n.measuresDetection() || n.chance != nil && n.chance.of == FalseClaims
+}
+
+// measuresDetection reports whether a name is about adversaries alone. A false claim may come from an honest node too.
+func (n *name) measuresDetection() bool {
 	if n.metric != nil && isAmong(n.metric.path, "trust.detection_ratio trust.exposed_ratio trust.distrust_ns") {
 		return true
 	}
-	return n.chance != nil && slices.Contains([]Subject{Attackers, Liars, FalseClaims}, n.chance.of)
+	return n.chance != nil && (n.chance.of == Attackers || n.chance.of == Liars)
 }
 
 // readsOnly reports whether the condition reads such names, and otherwise only constants.

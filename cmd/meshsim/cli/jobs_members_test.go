@@ -116,6 +116,9 @@ func TestAStoppedAdversaryIsNotJudged(t *testing.T) {
 	const repaired = `run members.toml --no-file --no-rerun --set each_failure={at="10s",until="45s",links=[],nodes=["a1","c1"]}`
 	job(t, exitPassed, repaired+` --set adversary[0].until=40s --set expect[0].at_end=trust.exposed_ratio==1`)
 
+	job(t, exitPassed, repaired+` --set duration=80s --set expect=[{eventually="trust.exposed_ratio==1",by="40s"}]`+
+		` --set adversary[0].nodes=a1`)
+
 	both := fmt.Sprintf(run, `[["a1","a2"],["c1"]]`)
 	job(t, exitPassed, both+" --set adversary[0].at=9999ms") // they may lie before the failure, but don't
 	for _, check := range []string{"trust.blocked_attackers>0", "trust.distrust_ns.max<'20s'"} {
@@ -124,6 +127,31 @@ func TestAStoppedAdversaryIsNotJudged(t *testing.T) {
 	job(t, exitFailed, both+" --set expect[0].at_end=trust.blocked_attackers>0||trust.false_blocked>0")
 	const dropsFirst = `adversary=[{nodes=["a1","a2"],behaviour="lie",at="25s"},{nodes="a1",behaviour="blackhole",at="1s"}]`
 	job(t, exitFailed, fmt.Sprintf(run, `[["a1"]]`)+" --set "+dropsFirst)
+}
+
+func TestAnAdversaryStaysStoppedInDerivedFiles(t *testing.T) {
+	enterJobs(t)
+	const failure = ` --set each_failure={at="10s",links=[],nodes="a1"}`
+	require.NoError(t, os.WriteFile("resolved.toml", []byte(job(t, exitPassed, "scenario resolve members.toml"+failure)), 0o666))
+	job(t, exitPassed, "run resolved.toml")
+	job(t, exitFailed, "run members.toml --no-rerun --set trust.model=beta"+failure)
+	assert.Contains(t, job(t, exitFailed, "run members-1.fail.toml"), "it passes with")
+}
+
+func TestAFalseClaimOfAnHonestNodeFailsWithoutAdversaries(t *testing.T) {
+	enterJobs(t)
+	const mistaken = `duration = "20s"
+topology = { kind = "full", nodes = 4 }
+handshake.auto = "all"
+trust.anchors = ["n0"]
+knowledge.facts = [{ id = "news", known_by = "n0", wrong_at = "n0" }]
+action = [{ kind = "claim", at = "5s", node = "n0", peer = "n1", fact = "news" }]
+adversary = [{ nodes = "n3", behaviour = "lie", at = "10s" }]
+each_failure = { at = "2s", links = [], nodes = "n3" }
+expect = [{ at_end = "claims.false_received == 0" }]
+`
+	require.NoError(t, os.WriteFile("mistaken.toml", []byte(mistaken), 0o666))
+	job(t, exitFailed, "run mistaken.toml --no-rerun")
 }
 
 func TestAFactorScalesBandwidth(t *testing.T) {

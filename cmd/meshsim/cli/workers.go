@@ -12,7 +12,8 @@ const maxWorkers = 4096
 // registerWorkers adds --workers to a command. Its default, 0, stands for GOMAXPROCS, which
 // unlike the number of CPUs respects a container's limit.
 func registerWorkers(cmd *cobra.Command, workers *int) {
-	cmd.Flags().IntVar(workers, "workers", 0, fmt.Sprintf("process `N` scenarios or seeds in parallel, at most %d (default: the number of usable CPUs)", maxWorkers))
+	const usage = "process `N` scenarios, seeds or reruns in parallel, at most %d (default: the number of usable CPUs)"
+	cmd.Flags().IntVar(workers, "workers", 0, fmt.Sprintf(usage, maxWorkers))
 }
 
 func checkWorkers(workers int) error {
