@@ -116,9 +116,10 @@ func TestAFixNeitherAddsNorRemovesWiFi(t *testing.T) {
 
 func TestAFixKeepsTrustAndTrueClaims(t *testing.T) {
 	testsize.FullOnly(t)
+	const claims = "handshake.auto = 'all'\nknowledge.facts = [{ id = 'f', known_by = 'n0' }]\ntraffic = [{ kind = 'claims', rate = '1/s' }]"
 	for after, isFix := range map[*Outcome]bool{{Trusted: 2, TrueClaims: 7}: true, {Trusted: 2}: false, {TrueClaims: 7}: false} {
 		after.Verdict = scenarios.Passed
-		c := stubSearch(t, "", "claims.false_accepted == 0", func(s *schema.Scenario) Outcome {
+		c := stubSearch(t, claims, "claims.false_accepted == 0", func(s *schema.Scenario) Outcome {
 			if s.Trust.Quorum > 2 {
 				return *after
 			}

@@ -1,21 +1,23 @@
 package minheap
 
 import (
+	"os"
 	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
-	"meshsim/internal/testcache"
+	"meshsim/tests/testsize"
 )
+
+func TestMain(m *testing.M) { testsize.Main(m, os.LookupEnv) }
 
 type number int
 
 func (n number) Before(m number) bool { return n < m }
 
 func TestPopReturnsTheLeast(t *testing.T) {
-	testcache.DependOnRapid()
 	rapid.Check(t, func(t *rapid.T) {
 		var h Heap[number]
 		var model []number

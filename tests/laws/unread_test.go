@@ -91,7 +91,7 @@ func TestTagsNameExactlyTheConditions(t *testing.T) {
 	for _, c := range validate.Conditions() {
 		defined = append(defined, c.Name)
 	}
-	needed := map[string]bool{}
+	needed := map[string]bool{"limited": true} // a factor has no key of its own, so no table lists its field
 	for _, table := range schema.Schemas {
 		for _, f := range table.Fields {
 			for _, name := range f.Needs {

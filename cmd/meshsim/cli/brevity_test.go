@@ -50,7 +50,8 @@ func TestManySeedsFitTheScreen(t *testing.T) {
 
 func TestPassingFuzzIsBrief(t *testing.T) {
 	testsize.FullOnly(t)
-	scenario(t, "s.toml", "version = 5\nduration = '2s'\ntopology = { kind = 'ring', nodes = 4 }\ntraffic = [{ rate = '50/s' }]")
+	scenario(t, "s.toml", "version = 5\nduration = '2s'\ntopology = { kind = 'ring', nodes = 4 }\ntraffic = [{ rate = '50/s' }]\n"+
+		"expect = [{ at_end = 'traffic.availability > 0' }]\nfuzz.judge = 'all'")
 	const command = "fuzz s.toml --faults=crash,pause --runs 3"
 	got := meshsim(strings.Fields(command)...)
 	assert.Zero(t, got.status, got.stderr)

@@ -62,8 +62,8 @@ func TestDocsFigures(t *testing.T) {
 			"meshsim sweep park.toml --vary routing.strategy=epidemic,spray_and_wait,prophet,contact_graph" +
 				" --seeds 1..10 --metric traffic.delivery_ratio",
 			[]string{"epidemic 10 100 %", "spray_and_wait 10 100 %", "prophet 10 100 %", "contact_graph 10 100 %"}},
-		{"runs per seed", "testing/fuzz-with-faults.md", "each seed five to eight times",
-			"meshsim fuzz ring.toml --faults --runs 20", []string{"tested 110 runs"}},
+		{"runs per seed", "testing/fuzz-with-faults.md", "each seed three to eight times",
+			"meshsim fuzz ring.toml --faults --runs 20", []string{"tested 65 runs"}},
 		{"air time", "networks/simulate-radios.md", "58 ms with `short_fast`, 682 ms with `long_fast` and 4,071 ms with `long_slow`",
 			valley + "for p in short_fast long_fast long_slow; do meshsim run plan.toml --no-rerun --set radio.preset=$p" + airTime + "; done",
 			[]string{`"air_ns":57984000,`, `"air_ns":681984000,`, `"air_ns":4071424000,`}},

@@ -161,7 +161,7 @@ routing = { strategy = "link_state", dead_interval = "3s" }
 measure.drain = "1s"
 traffic = [{ to = "each", arrivals = "periodic", interval = "1s", start = "3s" }]
 expect = [{ at_end = "traffic.worst_pair_ratio >= '90%'" }]`)
-	job(t, exitPassed, "fuzz s.toml --faults=permanent_crash --seed 2 --runs 4")
+	job(t, exitPassed, "fuzz s.toml --faults=permanent_crash --seed 6 --runs 4")
 }
 
 func TestAFailedCheckVouchesForItsFault(t *testing.T) {

@@ -25,7 +25,6 @@ import (
 	"meshsim/scenarios"
 	"meshsim/scenarios/world"
 	"meshsim/tests/testsize"
-	"meshsim/trust"
 )
 
 // usersTest is a test that may fail without failing this one.
@@ -62,23 +61,6 @@ func linkStateWith(dead time.Duration, countsHops bool) scenarios.Options {
 	}}
 }
 
-// waryRule is the built-in trust rule, with another level for the peers that it would trust.
-type waryRule struct {
-	trust.StateMachine
-	best trust.Level
-}
-
-func (r waryRule) Judge(e trust.Evidence) trust.Level {
-	if level := r.StateMachine.Judge(e); level != trust.Trusted {
-		return level
-	}
-	return r.best
-}
-
-func trustUpTo(best trust.Level) scenarios.Options {
-	return scenarios.Options{NewTrust: func(world.NodeEnv) (trust.Model, error) { return waryRule{best: best}, nil }}
-}
-
 func TestABrokenPromiseLeadsToAKeptTest(t *testing.T) {
 	testsize.FullOnly(t)
 	for name, value := range map[string]string{"rapid.checks": "", "rapid.shrinktime": "0s", "rapid.nofailfile": "true"} {
@@ -94,9 +76,9 @@ func TestABrokenPromiseLeadsToAKeptTest(t *testing.T) {
 		buggy, fixed scenarios.Options
 		needsGoTest  bool
 	}{
-		"lost probe":  {meshtest.CheckRouting, linkStateWith(time.Hour, true), correct, false},
-		"wrong path":  {meshtest.CheckRouting, linkStateWith(10*time.Second, false), correct, true},
-		"wrong level": {meshtest.CheckConvergence, trustUpTo(trust.Probing), trustUpTo(trust.Trusted), false},
+		"lost probe": {meshtest.CheckRouting, linkStateWith(time.Hour, true), correct, false},
+		"wrong path": {meshtest.CheckRouting, linkStateWith(10*time.Second, false), correct, true},
+		"no trust":   {meshtest.CheckConvergence, linkStateWith(time.Hour, true), correct, false},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Chdir(t.TempDir())

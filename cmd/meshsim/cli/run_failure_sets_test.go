@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"math/rand/v2"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -107,10 +108,13 @@ may_cut_off = ["e"]`)
 	assert.Equal(t, "same\n", meshsim("replay", "map-1.fail.toml").stdout)
 	assert.Contains(t, read(t, "map-1.fail.toml"), `"cut_off:node:e"`)
 	for _, f := range d.EachFailure {
-		command := strings.Fields(strings.ReplaceAll(f.Reproduce, "'", ""))
+		var command []string
+		for _, word := range regexp.MustCompile(`'[^']*'|\S+`).FindAllString(f.Reproduce, -1) {
+			command = append(command, strings.Trim(word, "'"))
+		}
 		var alone scenarios.Result
 		require.NoError(t, json.Unmarshal([]byte(meshsim(append(command[1:], "--json", "--no-file", "--no-rerun")...).stdout), &alone))
-		assert.Equal(t, []string{f.Verdict, f.Digest}, []string{alone.Verdict, alone.Digest}, f.Failure)
+		assert.Equal(t, []string{f.Verdict, f.Digest}, []string{alone.Verdict, alone.Digest}, f.Reproduce)
 	}
 }
 

@@ -204,7 +204,7 @@ func TestTopologyCommandLines(t *testing.T) {
 		{"topology satellite-passes --at abc", 2, "", "--at abc: does not begin with a number; allowed: a duration such as \"20ms\""},
 		{"topology satellite-passes --at 5", 2, "", "--at 5: has no unit; units:"},
 		{"topology satellite-passes --at=", 2, "", "--at: can't be empty"},
-		{"topology barbell.csv --at 1s", 2, "", "--at 1s: barbell.csv is a network file, which does not change over time"},
+		{"topology barbell.csv --at 1s", 2, "", "--at 1s: has no effect, since barbell.csv has no contact plan or moving nodes"},
 		{"topology --help", 0, "meshsim topology geometric --suggest 3", ""},
 		{"topology --help -v", 0, "meshsim topology network.csv --json", ""},
 		{"__complete topology det", 0, "detour\t", "ShellCompDirectiveDefault"},
