@@ -44,8 +44,9 @@ func (r *sheetReader) takeMemberHeader() {
 		return r.rules.Linked[id] || IsQuantity(cell)
 	}
 	if first := r.firstRows(1); len(first) > 0 && !slices.ContainsFunc(first[0].Cells, isData) {
-		r.Header, r.from, r.Notes = first[0].Cells, first[0].Line+1, nil
-		r.width = len(r.Header)
+		r.Header, r.width = first[0].Cells, len(first[0].Cells)
+		r.from = first[0].Line + 1
+		r.Notes = nil // they say that it has no header
 		r.Places, _ = places(r.Columns, r.Header, &r.rules.Assume)
 	}
 }
