@@ -152,7 +152,7 @@ at_end = "link.bandwidth > 5"
 [[expect]]
 while = 3
 always = "link.losss < 2"
-`, `x.toml:7: fault[0].nmae = "split": is not a key (did you mean "name"?); allowed: name kind links at until every parallel repaired
+`, `x.toml:7: fault[0].nmae = "split": is not a key (did you mean "name"?); allowed: name kind links at until every parallel repaired stops_adversaries
 x.toml:9: fault[0].at = 3: has no unit; allowed: a duration such as "20ms"
 x.toml:12: traffic[0].rate = "1.0000001/m": has too many decimal places; use interval to give the exact value
 x.toml:13: traffic[0].class = 5: is an integer; allowed: a string

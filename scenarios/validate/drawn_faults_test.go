@@ -48,7 +48,7 @@ x.toml:10: fault[0].mean_up = 3: has no unit; allowed: a duration such as "20ms"
 		{"mean of zero", churn + "mean_up = \"0s\"\nmean_down = \"1s\"\n", `x.toml:11: fault[0].mean_up = "0s": is out of range; allowed: 1us … 8760h`},
 		{"minimum above the mean", flap + "mean_up = \"1s\"\nmin_up = \"1001ms\"\nmean_down = \"1s\"\nmin_down = \"2s\"\n", `x.toml:11: fault[0].min_up = "1.001s": is above mean_up; allowed: at most 1s
 x.toml:13: fault[0].min_down = "2s": is above mean_down; allowed: at most 1s`},
-		{"a minimum for nodes", churn + "min_up = \"1s\"\nmean_up = \"1s\"\nmean_down = \"1s\"\n", `x.toml:11: fault[0].min_up = "1s": applies only to kind flap; allowed: name kind nodes mean_up mean_down lose outages at until every parallel repaired`},
+		{"a minimum for nodes", churn + "min_up = \"1s\"\nmean_up = \"1s\"\nmean_down = \"1s\"\n", `x.toml:11: fault[0].min_up = "1s": applies only to kind flap; allowed: name kind nodes mean_up mean_down lose outages at until every parallel repaired stops_adversaries`},
 		{"flap of no link", "kind = \"flap\"\nat = \"1s\"\nlinks = [\"n0-n2\"]\nmean_up = \"1s\"\nmean_down = \"1s\"\n", `x.toml:9: fault[0].links[0] = "n0-n2": is not a link of this mesh`},
 		{"swizzle without end", "kind = \"swizzle\"\nat = \"1s\"\nnodes = \"*\"\n", `x.toml:6: fault[0].until: is missing; required for a swizzle, which restores all its links by that time`},
 		{"too many outages", "kind = \"churn\"\nat = \"1s\"\nnodes = \"*\"\nmean_up = \"10us\"\nmean_down = \"10us\"\n", "x.toml:6: fault[0]: " + assemble.TooManyOutages},

@@ -36,7 +36,7 @@ func TestBadPoliciesAndFaults(t *testing.T) {
 x.toml:12: fault[0].set.latency = "x": does not begin with a number; allowed: a duration such as "20ms", or { KIND = … }, where KIND is one of ` + scenariotest.LatencyKinds + `
 x.toml:13: fault[0].set.mtu = 0: is out of range; allowed: 1 … 1073741824`},
 		{"latency of zero", linkFault + "\"link_set\"\nset = { latency = \"0s\" }\n", `x.toml:10: fault[0].set.latency = "0s": must be above 0; allowed: at least "1ns", or zero_latency = true`},
-		{"set of a clog", linkFault + "\"clog\"\ndelay = \"1s\"\nset = { loss = \"1%\" }\n", `x.toml:11: fault[0].set = {…}: applies only to kind link_set; allowed: name kind links delay at until every parallel repaired`},
+		{"set of a clog", linkFault + "\"clog\"\ndelay = \"1s\"\nset = { loss = \"1%\" }\n", `x.toml:11: fault[0].set = {…}: applies only to kind link_set; allowed: name kind links delay at until every parallel repaired stops_adversaries`},
 		{"no delay", linkFault + "\"clog\"\n", `x.toml:6: fault[0].delay: is missing; allowed: a duration such as "20ms"`},
 		{"delay of zero", linkFault + "\"clog\"\ndelay = \"0s\"\n", `x.toml:10: fault[0].delay = "0s": is out of range; allowed: 1ns … 24h`},
 		{"no links", "[[fault]]\nkind = \"hold\"\nat = \"1s\"\n", `x.toml:6: fault[0].links: is missing; allowed: a list of "a->b" (one way), "a-b" or ["a", "b"] (both ways), { where = {…} }, in faults { random = N }, and in each_failure "*" or { all_but = [links] }`},

@@ -41,6 +41,7 @@ var offRunPath = []string{
 // wholeRunPath is what follows from runPath and offRunPath. It is written out so that no move or import changes it unnoticed.
 var wholeRunPath = []string{
 	"clock", "sim", "internal/text/human", "internal/text/units", "internal/diagnostic", "internal/usercode", "internal/waitsum",
+	"internal/minheap",
 	"internal/protocol/congestion", "internal/protocol/datagram", "internal/protocol/forwarding", "internal/protocol/fragment",
 	"internal/protocol/jitter", "internal/protocol/msgtype", "internal/protocol/pacing", "internal/protocol/strategy",
 	"trace", "trace/forecast", "trace/metricdef", "trace/observe", "trace/routetable", "trust", "rtt",
