@@ -8,19 +8,17 @@ import (
 	"runtime"
 	"strings"
 	"testing"
-	"time"
 
 	"meshsim/meshtest"
 	"meshsim/scenarios"
 )
 
-// recorder is a test that only records its failure. Its deadline has passed, so no time goes into shrinking.
+// recorder is a test that only records its failure.
 type recorder struct {
 	*testing.T
 	failure string
 }
 
-func (*recorder) Deadline() (time.Time, bool)         { return time.Unix(1, 0), true }
 func (*recorder) FailNow()                            { runtime.Goexit() }
 func (r *recorder) Failed() bool                      { return r.failure != "" }
 func (r *recorder) Errorf(format string, args ...any) { r.failure += fmt.Sprintf(format, args...) }

@@ -42,7 +42,7 @@ topology = { kind = "ring", nodes = 8 }
 routing = { strategy = "link_state", max_hops = 8 }
 traffic = [{ arrivals = "periodic", interval = "15ms", start = "2s" }]
 fault = [{ name = "cut", kind = "crash", nodes = "n2", at = "5s" }]
-expect = [{ within = "routing.converged", after = "cut", limit = "12s" }]`), "test.toml", scenarios.WithSet("routing.dead_interval=20s"))
+expect = [{ within = "routing.converged", after = "cut", limit = "12s" }]`), "test.toml", scenarios.WithSet("routing.dead_interval=40s"))
 	require.NoError(t, err)
 	r, err := run.Run(s, scenarios.Options{})
 	require.NoError(t, err)
