@@ -15,6 +15,7 @@ import (
 	"meshsim/scenarios/topology"
 	"meshsim/tests/generate"
 	"meshsim/tests/scenariotest"
+	"meshsim/tests/testsize"
 	"meshsim/trace"
 )
 
@@ -107,7 +108,9 @@ func TestTheDeadDoNothing(t *testing.T) {
 			}
 		}
 	})
-	require.Positive(t, lost)
+	if !testsize.FewDraws() {
+		require.Positive(t, lost)
+	}
 }
 
 // A paused node does nothing, though its links do, and whoever it is, everything that was under way to
