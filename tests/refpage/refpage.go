@@ -75,7 +75,8 @@ func writeWarningNames(b *strings.Builder) {
 	b.WriteString("\n## Warning names\n\n" +
 		"A name starts with its family, and may continue after a colon, as in `unsent:EXPECTATION`. " +
 		"`allow_warnings` takes names, and any family except `scenario` and `file`.\n\n" +
-		"The name of a lint ends with its kind of mistake, as in `scenario:routing.max_hops:too_low` or `file:links.csv:status:dead`. " +
+		"The name of a warning about an input ends with its kind of mistake, " +
+		"as in `scenario:routing.max_hops:too_low` or `file:links.csv:status:dead`. " +
 		"It covers that mistake in one key or column, in any number of rows.\n\n" +
 		"If the data decide a guess, the name ends with it, as in `loss:no_unit=percent` or `status:unknown_value=planned`. " +
 		"A key that a table's rows set has no index, as in `scenario:node.role:no_effect`. " +
