@@ -66,8 +66,11 @@ func (id Identity) Quoted(title string) string {
 	if id.Kind != Expectation {
 		return title
 	}
-	id.Name = `"` + id.Name + `"`
-	return id.Title()
+	title = `expectation "` + id.Name + `"`
+	if id.Cause != "" {
+		title += " (main cause of non-delivery: " + id.Cause + ")"
+	}
+	return title
 }
 
 // Title names the failure in one line. Its format must not change, since signatures are made from it.
