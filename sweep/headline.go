@@ -122,8 +122,10 @@ func (r *Results) otherMetrics(headline []string, details bool) []metric {
 	}
 	usesTrust := r.hasAny("trust.transitions", "trust.levels.trusted", "handshakes.started")
 	return slices.DeleteFunc(r.Plan.allMetrics(), func(m metric) bool {
-		tellsNothing := allHonest && strings.HasPrefix(m.name, "traffic.honest.") || !usesTrust && m.name == "trust.levels.unknown"
-		return tellsNothing || slices.Contains(headline, m.name) || !details && IsDetail(m.name, headline)
+		repeatsTraffic := allHonest && strings.HasPrefix(m.name, "traffic.honest.")
+		onlyCountsPairs := !usesTrust && m.name == "trust.levels.unknown"
+		isListedElsewhere := slices.Contains(headline, m.name) || !details && IsDetail(m.name, headline)
+		return repeatsTraffic || onlyCountsPairs || isListedElsewhere
 	})
 }
 

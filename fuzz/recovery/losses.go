@@ -41,7 +41,8 @@ func (p *Plan) judgeLosses(r Runs) (unjudged []string, err error) {
 		return nil, nil
 	}
 	isChecked := p.HasControl() && checksLosses(p.scenario)
-	isJudgedLater := r.After != nil && doubtAboutWorkload(p.scenario, "traffic.sent") == "" && !countsCarriedBatch(p.scenario, "traffic.delivered")
+	isJudgedLater := r.After != nil && doubtAboutWorkload(p.scenario, "traffic.sent") == "" &&
+		!countsCarriedBatch(p.scenario, "traffic.delivered")
 	if r.Lossy || isChecked || isJudgedLater {
 		r.During.AllWarnings = slices.DeleteFunc(r.During.AllWarnings, isUndelivered)
 	}

@@ -279,7 +279,8 @@ var (
 
 func rateRefusal(k key) string {
 	return fmt.Sprintf("has no unit, so it may be in bit/s, kbit/s or Mbit/s; add the unit to the name, as in %[1]s_mbps "+
-		"(--assume %[1]s=bit/s, --assume %[1]s=kbit/s or --assume %[1]s=Mbit/s states it too)", k.String()) // a direct call initializes the words first
+		"(--assume %[1]s=bit/s, --assume %[1]s=kbit/s or --assume %[1]s=Mbit/s states it too)",
+		k.String()) // a direct call initializes the words first
 }
 
 // settle notes the scales of bare losses and qualities, and reads bare rates as Mbit/s when the slowest is too slow

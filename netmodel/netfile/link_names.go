@@ -26,13 +26,15 @@ const (
 
 var (
 	linkNameHeader = regexp.MustCompile(`^(key|(link|cable|line|circuit|edge)(id|no|nr|number|name)?)$`)
-	sampleHeader   = regexp.MustCompile(`^((samples?|hour|measurement|trial|attempt|run|seq|sequence)(id|no|nr|number)?|(measured|sampled|tested)(at|on))$`)
+	sampleHeader   = regexp.MustCompile(`^((samples?|hour|measurement|trial|attempt|run|seq|sequence)(id|no|nr|number)?|` +
+		`(measured|sampled|tested)(at|on))$`)
 
 	// portNameHeader doesn't match a counter, such as port_errors.
 	portNameHeader = regexp.MustCompile(`^(` + endWord + `)*(ports?|interface|iface|intf|ifname)(name|id|no|nr|number|` + endWord + `)*$`)
 )
 
-const endWord = `source|src|target|dst|dest|destination|from|to|local|remote|peer|neighbou?r|head|tail|side|end|site|node|device|switch|router|[abz12]`
+const endWord = `source|src|target|dst|dest|destination|from|to|local|remote|peer|neighbou?r|` +
+	`head|tail|side|end|site|node|device|switch|router|[abz12]`
 
 // maxInterfaceNumber separates the ports of devices from those of TCP and UDP, which change between measurements.
 const maxInterfaceNumber = 1023

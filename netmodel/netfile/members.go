@@ -29,7 +29,8 @@ type Member struct {
 func ListsNodes(format Format, text string, assume Assumptions) bool {
 	rules := &Rules{Assume: assume, Suggest: func(string, []string) string { return "" }}
 	t := sheet{text: text}.table(planeColumns, rules)
-	return format == CSV && t.Header != nil && slices.Max(t.Places[nameColumn:]) >= 0 && !hasLinkHeader(text, rules)
+	hasNames := t.Header != nil && slices.Max(t.Places[nameColumn:]) >= 0
+	return format == CSV && hasNames && !hasLinkHeader(text, rules)
 }
 
 // lacksCoordinates reports whether a table has a header without any. With just one, it has a mistake.

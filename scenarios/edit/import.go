@@ -359,7 +359,8 @@ func (i *importer) assumed() (lines []string) {
 		lines = append(lines, fmt.Sprintf("no latency for %s; assuming %s",
 			topology.Plural(i.untimed, "link direction"), schema.FormatDuration(i.Standard.Latency.Least())))
 	}
-	if done := i.Src.Completion; done != nil && slices.ContainsFunc(done.Members.Rows, func(m netfile.Member) bool { return !m.IsPlaced && len(m.Labels) > 1 }) {
+	hasOnlyLabels := func(m netfile.Member) bool { return !m.IsPlaced && len(m.Labels) > 1 }
+	if done := i.Src.Completion; done != nil && slices.ContainsFunc(done.Members.Rows, hasOnlyLabels) {
 		lines = append(lines, `the scenario lists its nodes without their columns; to select by those, use a topology of kind "file" with sites`)
 	}
 	if i.inSquare > 0 {

@@ -97,8 +97,10 @@ func (i *importer) planRadio(s *schema.Scenario, c *radio.Config, sources, hops 
 	const longest = year / (radioMessages + 1)
 	gap := time.Duration(min(c.AirTime(radioSize).Seconds()*float64(frames), longest.Seconds())+1) * time.Second // between any two messages
 	t := &s.Traffic[0]
-	t.Arrivals, t.Interval, t.Size, t.Count, t.Stop = "poisson", gap*min(time.Duration(sources), year/gap), schema.Bytes(radioSize), 0, t.Start+radioMessages*gap
-	t.Phase = "" // Poisson arrivals have none
+	t.Arrivals, t.Phase = "poisson", "" // Poisson arrivals have no phase
+	t.Interval = gap * min(time.Duration(sources), year/gap)
+	t.Size = schema.Bytes(radioSize)
+	t.Count, t.Stop = 0, t.Start+radioMessages*gap
 	s.Duration = t.Stop + gap
 	name := "90 % of the messages are delivered"
 	if sources < len(i.IDs) {

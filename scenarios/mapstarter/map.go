@@ -90,7 +90,8 @@ func (m *Map) Load(read *schema.Scenario, out string) (*schema.Scenario, error) 
 		return nil, err
 	}
 	if !s.Routing.Learns() {
-		return nil, errors.New("--set routing.strategy: a starter times the failover of link_state or distance_vector; use scenario import for others")
+		return nil, errors.New("--set routing.strategy: a starter times the failover of link_state or distance_vector; " +
+			"use scenario import for others")
 	}
 	m.bare = s
 	if note := tally.DescribeUntimed(s); note != "" {
@@ -108,8 +109,9 @@ func (m *Map) Load(read *schema.Scenario, out string) (*schema.Scenario, error) 
 		m.Notes = append(m.Notes, note)
 	}
 	if len(onNumbers) > 0 {
-		const note = "warnings about the map's numbers stay on, and fail --deny-warnings; give each parallel link a name, and each column a known header " +
-			"with a unit, such as latency_ms, or comment to ignore it; or add the warning's name to allow_warnings"
+		const note = "warnings about the map's numbers stay on, and fail --deny-warnings; " +
+			"give each parallel link a name, and each column a known header with a unit, such as latency_ms, or comment to ignore it; " +
+			"or add the warning's name to allow_warnings"
 		m.Notes = append(m.Notes, note)
 	}
 	return s, nil

@@ -15,7 +15,8 @@ import (
 )
 
 // derivedKeys are those that a starter chooses, or that its choices rest on.
-var derivedKeys = strings.Fields("version duration topology radio mobility measure each_failure traffic knowledge fault adversary expect allow_warnings")
+var derivedKeys = strings.Fields(`version duration topology radio mobility measure each_failure
+	traffic knowledge fault adversary expect allow_warnings`)
 
 // ApplySettings takes the user's arguments of --set. Call it before Load.
 func (m *Map) ApplySettings(expressions []string) error {
@@ -24,7 +25,8 @@ func (m *Map) ApplySettings(expressions []string) error {
 	schema.NewOverrides([]schema.Option{schema.WithSet(expressions...)}).Apply(r, table)
 	for _, key := range schema.SortedKeys(table) {
 		if slices.Contains(derivedKeys, key) {
-			return fmt.Errorf("--set %s: a starter chooses this itself, for wired links; edit the scenario that it writes, or use scenario import", key)
+			return fmt.Errorf("--set %s: a starter chooses this itself, for wired links; "+
+				"edit the scenario that it writes, or use scenario import", key)
 		}
 		m.addSetting(key, table[key], 1)
 	}

@@ -209,7 +209,8 @@ func (s *Starter) setTimes(worst *survey) {
 	// A request and its answer must both arrive. The factor keeps the shortest round up to 20 % loss.
 	s.lengthenRound(6.4/delivery/delivery, "time for retries, since a route loses "+percent(worst.lossiest.loss))
 
-	s.lengthenRound((effective.DeadInterval(s.routed())/2 + s.routingDelay() + 3*time.Second).Seconds(), "routes must recover from the crash within two rounds")
+	halfRecovery := effective.DeadInterval(s.routed())/2 + s.routingDelay() + 3*time.Second
+	s.lengthenRound(halfRecovery.Seconds(), "routes must recover from the crash within two rounds")
 
 	// The routes to the sink use both directions of about one link per node.
 	// A search with faults watches them for half of the run.

@@ -141,7 +141,9 @@ func (c *completer) addSites(name string, network *netfile.Network, members *net
 	for _, site := range sites {
 		_, hasEntry := c.index()[site.ID]
 		// Without a position, a row creates no node. Only a contact plan's nodes are not known yet.
-		if hasPosition(site) || hasEntry || rules.Linked[site.ID] || isPlan && len(site.Settings) > 0 {
+		isNode := hasEntry || rules.Linked[site.ID]
+		mayBeNode := isPlan && len(site.Settings) > 0
+		if hasPosition(site) || isNode || mayBeNode {
 			PlaceNode(c.node(site.ID), site)
 		}
 		delete(rules.Linked, site.ID)
@@ -161,8 +163,10 @@ func hasPosition(site netfile.Located) bool {
 
 // PlaceNode gives an entry the position, label and settings of a site, unless it has its own.
 func PlaceNode(n *schema.Node, site netfile.Located) {
+	isOnEarth := n.Lat != nil || n.Lon != nil
+	isOnPlane := n.X != nil || n.Y != nil
 	switch {
-	case n.Lat != nil || n.Lon != nil || n.X != nil || n.Y != nil, !hasPosition(site):
+	case isOnEarth, isOnPlane, !hasPosition(site):
 	case site.Place.Kind == netmodel.OnEarth:
 		n.Lat, n.Lon = new(schema.Degrees(site.Place.Y)), new(schema.Degrees(site.Place.X))
 	default:

@@ -43,7 +43,8 @@ func missingForLies(s *schema.Scenario) string {
 func mayStateFacts(s *schema.Scenario) bool {
 	hasCustomCode := assemble.HasPrograms(s) || assemble.Describe(s).ChangesProtocols()
 	acts := hasAction[schema.Claim](s) || hasAction[schema.Submit](s) || hasAdversary[schema.SybilAttack](s)
-	return hasCustomCode || acts || schema.HasTraffic[schema.Facts](s) || schema.HasTraffic[schema.Claims](s)
+	hasTraffic := schema.HasTraffic[schema.Facts](s) || schema.HasTraffic[schema.Claims](s)
+	return hasCustomCode || acts || hasTraffic
 }
 
 // WhyIdle explains why an [[adversary]] entry can't act in a scenario, and how to change that. It returns "" if it knows no reason.

@@ -19,7 +19,8 @@ func (m *Metrics) TrustOfPair(node, peer sim.NodeID) trace.TrustSummary {
 	if !p.dishonest[node] && !p.dishonest[peer] && s.Levels == (trace.TrustLevels{}) {
 		s.Levels.Unknown = 1
 	}
-	if p.up[node] && !p.dishonest[node] && p.dishonest[peer] && p.isJudged(peer) {
+	isRunningAndHonest := p.up[node] && !p.dishonest[node]
+	if isRunningAndHonest && p.dishonest[peer] && p.isJudged(peer) {
 		s.AttackerPairs = 1
 	}
 	s.DistrustNS.Censored = p.distrust.open.len()

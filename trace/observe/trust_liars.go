@@ -21,7 +21,8 @@ type Liar struct {
 
 func (l *Liar) mayLieAt(t clock.Time) bool {
 	isCutOff := l.CutOffAt != nil && t >= *l.CutOffAt
-	return t >= l.Start && !isCutOff && (l.During == nil || l.During.Contains(t))
+	isActive := t >= l.Start && (l.During == nil || l.During.Contains(t))
+	return isActive && !isCutOff
 }
 
 // liar is the state of an exposable liar. Events don't show what a message says, so its first

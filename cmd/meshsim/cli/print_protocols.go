@@ -52,8 +52,10 @@ func (p *printer) consent(c *trace.ConsentSummary) {
 
 func (p *printer) handshakes(h *trace.HandshakeSummary) {
 	if *h != (trace.HandshakeSummary{}) {
-		p.Rows("handshakes", human.Join(", ", human.Count(h.Started)+" started", human.Count(h.Completed)+" completed", unlessZero("%s failed", h.Failed),
-			unlessZero("%s deferred", h.Deferred), unlessZero("%s abandoned", h.Abandoned), unlessZero("%s unfinished", h.Pending))+unlessZero(" (%s overdue)", h.Overdue))
+		states := human.Join(", ", human.Count(h.Started)+" started", human.Count(h.Completed)+" completed",
+			unlessZero("%s failed", h.Failed), unlessZero("%s deferred", h.Deferred),
+			unlessZero("%s abandoned", h.Abandoned), unlessZero("%s unfinished", h.Pending))
+		p.Rows("handshakes", states+unlessZero(" (%s overdue)", h.Overdue))
 	}
 }
 
@@ -75,7 +77,8 @@ func (p *printer) trustLevels(t *trace.TrustSummary, adversaryNS int64) {
 		}
 	}
 	l := &t.Levels
-	levels := human.Join(", ", unlessZero("%s trusted", l.Trusted), unlessZero("%s probing", l.Probing), unlessZero("%s unknown", l.Unknown), unlessZero("%s blocked", l.Blocked))
+	levels := human.Join(", ", unlessZero("%s trusted", l.Trusted), unlessZero("%s probing", l.Probing),
+		unlessZero("%s unknown", l.Unknown), unlessZero("%s blocked", l.Blocked))
 	if allTrusted := l.Probing+l.Unknown+l.Blocked == 0; p.terse && allTrusted && l.Trusted > 0 {
 		state, levels = state+", all "+human.Count(l.Trusted)+" honest pairs trusted", ""
 	}
@@ -87,7 +90,8 @@ func (p *printer) trustLevels(t *trace.TrustSummary, adversaryNS int64) {
 		falseBlocks = fmt.Sprintf("%s (false-positive rate %s)", console.Plural(t.FalseBlocked, "false block"),
 			metricdef.Format("trust.false_positive_ratio", t.FalsePositiveRatio))
 	}
-	p.Rows("trust", human.Join(", ", state, console.Plural(t.Transitions, "level change"), pluralUnlessZero("%s", t.Oscillations, "oscillation"),
+	p.Rows("trust", human.Join(", ", state, console.Plural(t.Transitions, "level change"),
+		pluralUnlessZero("%s", t.Oscillations, "oscillation"),
 		pluralUnlessZero("%s", t.FalseAccusations, "false accusation"), falseBlocks), levels)
 }
 
@@ -139,9 +143,11 @@ func (p *printer) claims(c *trace.ClaimSummary) {
 	if c.FalseReceived > 0 || c.FalseAccepted > 0 {
 		falseClaims = fmt.Sprintf("%s of %s accepted", human.Count(c.FalseAccepted), console.Plural(c.FalseReceived, "false claim"))
 	}
-	p.Rows("claims", human.Join("; ", human.Join(": ", human.Count(c.Received)+" received", states), falseClaims, pluralUnlessZero("%s rejected", c.TrueRejected, "true claim")),
+	received := human.Join(": ", human.Count(c.Received)+" received", states)
+	p.Rows("claims", human.Join("; ", received, falseClaims, pluralUnlessZero("%s rejected", c.TrueRejected, "true claim")),
 		waitingTime("time to decide", &c.DecisionNS), waitingTime("from sending", &c.SendToDecisionNS),
-		human.Join(", ", human.Count(c.Sent)+" sent", unlessZero("%s lost", c.Lost), unlessZero("%s in flight", c.InFlight), unlessZero("%s overdue", c.Overdue)),
+		human.Join(", ", human.Count(c.Sent)+" sent", unlessZero("%s lost", c.Lost),
+			unlessZero("%s in flight", c.InFlight), unlessZero("%s overdue", c.Overdue)),
 		unlessZero("%s unsent (sender down or paused)", c.Unsent))
 }
 
@@ -175,7 +181,8 @@ func (p *printer) adversary(a *run.AdversaryResult) {
 	if len(a.NeverLied) > 0 {
 		neverLied = graphview.ShortList(a.NeverLied) + " never lied"
 	}
-	p.Row("adversary", "%s (%s): %s", graphview.ShortList(a.Nodes), a.Behaviour, human.Join("; ", blocked, harmToPackets(&a.Harm), accepted, neverLied))
+	p.Row("adversary", "%s (%s): %s", graphview.ShortList(a.Nodes), a.Behaviour,
+		human.Join("; ", blocked, harmToPackets(&a.Harm), accepted, neverLied))
 }
 
 // harmToPackets lists the effects of adversaries on packets; "" if there were none.

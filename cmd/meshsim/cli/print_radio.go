@@ -46,7 +46,8 @@ func (p *printer) radios(r *trace.RadioSummary) {
 	p.Line("")
 	w := &r.WaitNS
 	p.Rows("channel",
-		human.Join(", ", fmt.Sprintf("%v on the air", console.Short(r.AirNS)), unlessZero("%s retried or repeated", r.Retries), pluralUnlessZero("%s", r.Acks, "acknowledgement")),
+		human.Join(", ", fmt.Sprintf("%v on the air", console.Short(r.AirNS)),
+			unlessZero("%s retried or repeated", r.Retries), pluralUnlessZero("%s", r.Acks, "acknowledgement")),
 		fmt.Sprintf("wait for the air: %s p50, %s p95, %s max", percentileText(w, 50, w.P50), percentileText(w, 95, w.P95), percentileText(w, 100, w.Max)))
 	t := p.Columns(tabwriter.AlignRight)
 	fmt.Fprintf(t, "\n  radio\tframes\tsending\thearing\t\n")

@@ -6,7 +6,10 @@ import "meshsim/sim"
 // It ignores the direction of a link, since routing and sessions need both.
 func IsHit(route []sim.NodeID, hasNode func(sim.NodeID) bool, hasLink func(from, to sim.NodeID) bool) bool {
 	for i, node := range route {
-		if hasNode(node) || i > 0 && (hasLink(route[i-1], node) || hasLink(node, route[i-1])) {
+		if hasNode(node) {
+			return true
+		}
+		if i > 0 && (hasLink(route[i-1], node) || hasLink(node, route[i-1])) {
 			return true
 		}
 	}

@@ -134,7 +134,8 @@ func (n *node) do(s *step, p *peerView) {
 	case actOverride:
 		n.override(p)
 	default:
-		hasSaidAll := n.counts != nil && p != n.subject && s.act == actTruth && p.truths >= n.counts.Truths
+		isTruthOfBystander := p != n.subject && s.act == actTruth
+		hasSaidAll := isTruthOfBystander && n.counts != nil && p.truths >= n.counts.Truths
 		if p.level == trust.Blocked || hasSaidAll {
 			return
 		}

@@ -68,7 +68,8 @@ func (c Counts) endsWith(r Record, a *act, count int) bool {
 		if !isNew || e.Now != due || e.Domain != last.Domain {
 			return false
 		}
-		if count--; count == 0 {
+		count--
+		if count == 0 {
 			return due.Sub(r.Evidence[0].Now) >= c.Known && isUnhurried(r.Evidence)
 		}
 		due = due.Add(-time.Second)

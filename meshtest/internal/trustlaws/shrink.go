@@ -44,7 +44,8 @@ func lowerEach[T int | int64](numbers []*T, bisect bool, fails func() bool) {
 // shortest shrinks a history, with its loops and without, and returns the one that takes fewer lines.
 func (c *Check) shortest(h history, b *breach) (history, *breach) {
 	h, b = c.shrink(h, b)
-	if flat, why := c.shrink(h.unrolled(), b); strings.Count(c.describe(flat), "\n") < strings.Count(c.describe(h), "\n") {
+	flat, why := c.shrink(h.unrolled(), b)
+	if strings.Count(c.describe(flat), "\n") < strings.Count(c.describe(h), "\n") {
 		return flat, why
 	}
 	return h, b
