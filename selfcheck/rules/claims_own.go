@@ -21,7 +21,7 @@ type ownClaim struct {
 	reaction
 	open        bool       // the node may still retry it
 	sent        int        // times since the node started
-	sentBlocked bool       // the latest try followed a block, which doesn't stop one that waits for its turn
+	sentBlocked bool       // a try has followed the latest block, which doesn't stop one that waits for its turn
 	keptUntil   clock.Time // from then on, the node may have given up
 	retry       machine.Timer
 	dueFrom     clock.Time // the earliest time of that retry
@@ -225,6 +225,7 @@ func (m *claimsModel) interrupt(e *trace.Event, o *ownClaim) {
 		o.keptUntil = clock.Never
 	case e.Kind == trace.TrustUpdated && e.Peer == o.peer:
 		o.keptUntil = min(o.keptUntil, e.T)
+		o.sentBlocked = false // a retry may have begun to wait since an earlier block was lifted
 	}
 }
 

@@ -38,7 +38,7 @@ type deception struct {
 type deceptionState struct {
 	*deception
 	told   map[*trustPeer]bool
-	toldAt map[*trustPeer]clock.Time // by the node's clock
+	toldAt map[*trustPeer]clock.Time
 	next   *trustTimer
 }
 
@@ -202,7 +202,7 @@ func (m *trustModel) deceive(d *deceptionState, visible bool) {
 	for _, p := range m.n.ranked {
 		if active && p.proof != nil && !d.told[p] && (visible || p.proof.T < m.Now()) {
 			put(&d.told, p, true)
-			put(&d.toldAt, p, m.localNow())
+			put(&d.toldAt, p, m.Now())
 			m.deceivePeer(d, p)
 		} else if visible && m.repeatsNext(d, p) {
 			m.n.inDoubt = true
@@ -243,13 +243,14 @@ func (m *trustModel) deceivePeer(d *deceptionState, p *trustPeer) {
 	}
 }
 
-// mayRepeat reports whether an adversary has been honest since it approached a peer, and is active again. It then
+// mayRepeat reports whether an adversary may have been honest since it approached a peer, and is active again. It then
 // makes up anew what it has retracted (A1), and the log doesn't show what that was.
 func (m *trustModel) mayRepeat(d *deceptionState, p *trustPeer) bool {
 	if d.act == actPropose || !d.told[p] || !m.inProgress(d) {
 		return false
 	}
-	return d.switchesUntil(m.localNow()) > d.switchesUntil(d.toldAt[p])
+	wasStepped := m.clock.Adjusted >= d.toldAt[p] // the clock may then have passed through an honest time, and come back
+	return wasStepped || d.switchesUntil(m.localNow()) > d.switchesUntil(m.clock.Local.At(d.toldAt[p]))
 }
 
 // repeatsNext reports whether the next step of a round may repeat what the adversary has told a peer. A round takes

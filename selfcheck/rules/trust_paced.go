@@ -94,6 +94,7 @@ func (m *trustModel) requestOf(p *trustPeer, s *trustStep) *trustRequest {
 	case unsent == nil, m.nonces[s.said.Request] != nil:
 		return nil
 	case s.act != actPropose:
+		m.n.inDoubt = m.n.inDoubt || len(unsent) > 1 && m.mayBeRetracted(unsent[0])
 		return unsent[0]
 	}
 	// The newest statement has replaced the others, but a store records a message after the later requests of its step.
