@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"meshsim/trace"
+	"meshsim/trust"
 )
 
 // The part of trustModel that repeats statements. See docs/spec/protocols.md, "Facts".
@@ -51,9 +52,13 @@ func (m *trustModel) restate(p *trustPeer) {
 		}
 		want := trustMove{act: actPropose, peer: p.id, detail: kept.fact}
 		now, _ := m.says(p, kept.fact, m.upcoming(want))
+		isNew := now.holds != kept.holds || kept.Request == "" // or it never had its turn
+		if isNew && p.level == trust.Blocked && m.upcoming(want) == nil {
+			continue // a blocked peer gets no new proposal
+		}
 		switch s := m.request("T24", p, want, nil); {
 		case s == nil:
-		case now.holds != kept.holds, kept.Request == "": // or it never had its turn
+		case isNew:
 			m.checkProposal(s)
 		default:
 			m.checkRestatement(s, kept.cipText)
