@@ -79,15 +79,22 @@ func set(name, value string) {
 
 // OfDraws scales a bound that holds for a hundred drawn examples to the number that this
 // run draws. Use it for guards that count how often something came up.
-func OfDraws(bound int) int { return bound * draws() / fullDraws }
+// Such counts vary too much between samples, so their bound is 0.
+func OfDraws(bound int) int {
+	if IsSample() {
+		return 0
+	}
+	return bound * Draws() / fullDraws
+}
 
 // FewDraws reports whether this run draws too few examples to expect rare things of them.
-func FewDraws() bool { return draws() < fullDraws }
+func FewDraws() bool { return Draws() < fullDraws }
 
 // IsSample reports whether this run draws few examples at a fresh seed. Whether those reach a given case is a matter of luck.
 func IsSample() bool { return FewDraws() && flag.Lookup("rapid.seed").Value.String() != defaultSeed }
 
-func draws() int {
+// Draws returns the number of examples that each property draws.
+func Draws() int {
 	checks, err := strconv.Atoi(flag.Lookup("rapid.checks").Value.String())
 	if err != nil {
 		panic(err)
