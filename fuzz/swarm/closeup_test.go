@@ -36,3 +36,9 @@ func TestCloseUpsRestartNodesAndThenSendTraffic(t *testing.T) {
 	}
 	assert.Greater(t, again, seeds/3, "close-ups in which a node crashes again and loses something else")
 }
+
+// The two nodes of this field are recorded at different times, so no range would link them.
+func TestAFieldGetsALinkWithinItsSize(t *testing.T) {
+	field := DraftCloseUp(777002001127, 2).FilledIn().Topology.Kind.(schema.FieldTopology)
+	assert.LessOrEqual(t, field.Range, metres(8*fieldSide))
+}

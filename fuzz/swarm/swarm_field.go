@@ -50,7 +50,12 @@ func (w *swarm) field(d *draws, nodes int64) schema.TopologyKind {
 		field.OriginLon = schema.Degree * schema.Degrees(d.between(-180, 180))
 	}
 	for w.s.Topology.Kind = field; len(must(topology.New(w.s)).Links) == 0; w.s.Topology.Kind = field {
-		field.Range *= 2 // faults of links need a link
+		field.Range *= 2                       // faults of links need a link
+		if field.Range > metres(4*fieldSide) { // the nodes of the file are never present at the same time
+			file := w.s.Mobility[0].Kind.(schema.MovementFile)
+			file.Present = "always"
+			w.s.Mobility[0].Kind = file
+		}
 	}
 	return field
 }
