@@ -15,7 +15,6 @@ import (
 	"meshsim/scenarios/topology"
 	"meshsim/tests/generate"
 	"meshsim/tests/scenariotest"
-	"meshsim/tests/testsize"
 	"meshsim/trace"
 )
 
@@ -108,9 +107,7 @@ func TestTheDeadDoNothing(t *testing.T) {
 			}
 		}
 	})
-	if !testsize.FewDraws() {
-		require.Positive(t, lost)
-	}
+	require.Positive(t, lost)
 }
 
 // A paused node does nothing, though its links do, and whoever it is, everything that was under way to

@@ -12,7 +12,6 @@ import (
 	"meshsim/scenarios/gen"
 	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
-	"meshsim/tests/testsize"
 	"meshsim/trace"
 	"meshsim/trust"
 )
@@ -20,9 +19,6 @@ import (
 // What each of the three main properties adds to the checks of meshtest must catch the classic bugs, on the examples that its own test runs.
 // Only the property's complaint counts, not an invariant or an expectation.
 func TestPropertiesCatchWrongCode(t *testing.T) {
-	if testsize.IsSample() {
-		t.Skip("a sample may miss a bug by chance")
-	}
 	t.Parallel()
 	routing := propertySearch{routingGuarantee, smallSizes}
 	hops := propertySearch{hopLimitGuarantee, smallSizes}

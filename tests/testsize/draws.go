@@ -20,8 +20,6 @@ const (
 	fullDraws  = 100
 )
 
-const defaultSeed = "1"
-
 // Main runs the tests of a package with long properties or many runs. It collects garbage
 // less often, and draws the same examples each time, as many as the size asks for, unless GOGC,
 // RAPID_CHECKS, RAPID_SEED or the flags of rapid say otherwise. A change to one of rapid's variables
@@ -40,7 +38,7 @@ func Run(m *testing.M, env func(string) (string, bool)) int {
 		set("rapid.checks", strconv.Itoa(Pick(quickDraws, fullDraws)))
 	}
 	if seed := flag.Lookup("rapid.seed"); seed != nil && seed.Value.String() == "0" {
-		set(seed.Name, defaultSeed) // here, since tests that run side by side read it
+		set(seed.Name, "1") // here, since tests that run side by side read it
 	}
 	status := runWithLog(m)
 	if err := recordRapidVariables(); err != nil {
@@ -79,22 +77,12 @@ func set(name, value string) {
 
 // OfDraws scales a bound that holds for a hundred drawn examples to the number that this
 // run draws. Use it for guards that count how often something came up.
-// Such counts vary too much between samples, so their bound is 0.
-func OfDraws(bound int) int {
-	if IsSample() {
-		return 0
-	}
-	return bound * Draws() / fullDraws
-}
+func OfDraws(bound int) int { return bound * draws() / fullDraws }
 
 // FewDraws reports whether this run draws too few examples to expect rare things of them.
-func FewDraws() bool { return Draws() < fullDraws }
+func FewDraws() bool { return draws() < fullDraws }
 
-// IsSample reports whether this run draws few examples at a fresh seed. Whether those reach a given case is a matter of luck.
-func IsSample() bool { return FewDraws() && flag.Lookup("rapid.seed").Value.String() != defaultSeed }
-
-// Draws returns the number of examples that each property draws.
-func Draws() int {
+func draws() int {
 	checks, err := strconv.Atoi(flag.Lookup("rapid.checks").Value.String())
 	if err != nil {
 		panic(err)
